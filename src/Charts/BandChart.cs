@@ -10,7 +10,7 @@ namespace Ocf.Charts;
 /// </summary>
 internal sealed class BandChart(long start, long end)
 {
-    private const int MaxTicks = 10;
+    private const int MaxAxisMarks = 10;
 
     private static readonly long[] StepSeconds = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 43_200];
 
@@ -36,7 +36,7 @@ internal sealed class BandChart(long start, long end)
     {
         double width = end - start;
         // SVG places the bands, because a strict content security policy forbids style attributes.
-        var shown = string.Concat(
+        var markup = string.Concat(
             from band in bands
             let left = Math.Max(band.From, start)
             let right = Math.Min(band.Until, end)
@@ -46,29 +46,29 @@ internal sealed class BandChart(long start, long end)
                 + $"width=\"{Percent((right - left) / width)}\" height=\"100%\">"
                 + $"<i class=\"{band.Style}\" title=\"{text}\">{text}</i></foreignObject>");
         var tag = isHeading ? "b" : "span";
-        if (shown != "") _rows.AppendLine($"<{tag}>{WebUtility.HtmlEncode(label)}</{tag}><svg>{shown}</svg>");
+        if (markup != "") _rows.AppendLine($"<{tag}>{WebUtility.HtmlEncode(label)}</{tag}><svg>{markup}</svg>");
     }
 
-    /// <summary>Adds a time axis whose labels count from the time <paramref name="zero"/>.</summary>
-    public void AddAxis(string label, long zero)
+    /// <summary>Adds a time axis whose labels count from the time <paramref name="origin"/>.</summary>
+    public void AddAxis(string label, long origin)
     {
         var second = TimeSpan.TicksPerSecond;
         var day = TimeSpan.TicksPerDay;
-        var least = (end - start) / MaxTicks;
+        var minStep = (end - start) / MaxAxisMarks;
         // Use the smallest round step that needs no more marks than allowed, or else a whole number of days.
-        var wholeDays = (least / day + 1) * day;
-        var step = StepSeconds.Select(seconds => seconds * second).FirstOrDefault(ticks => ticks >= least, wholeDays);
-        var (unit, name) = step switch
+        var wholeDays = (minStep / day + 1) * day;
+        var step = StepSeconds.Select(seconds => seconds * second).FirstOrDefault(ticks => ticks >= minStep, wholeDays);
+        var (unit, unitName) = step switch
         {
             >= TimeSpan.TicksPerDay => (day, "d"),
             >= TimeSpan.TicksPerHour => (TimeSpan.TicksPerHour, "h"),
             >= TimeSpan.TicksPerMinute => (TimeSpan.TicksPerMinute, "min"),
             _ => (second, "s"),
         };
-        var marks = Enumerable.Range(0, MaxTicks)
-            .Select(i => new Band(zero + i * step, zero + (i + 1) * step, "tick", $"{i * step / unit} {name}"));
+        var marks = Enumerable.Range(0, MaxAxisMarks)
+            .Select(i => new Band(origin + i * step, origin + (i + 1) * step, "tick", $"{i * step / unit} {unitName}"));
         // Omit a mark that is too close to the end for its label to fit.
-        AddRow(label, marks.Where(mark => mark.From + least / 2 < end));
+        AddRow(label, marks.Where(mark => mark.From + minStep / 2 < end));
     }
 
     public string ToHtml() => $"<div class=\"chart\">\n{_rows}</div>";

@@ -24,16 +24,16 @@ internal static class CommandLine
     /// <summary>The factories of the top-level commands, by name.</summary>
     private static readonly (string Name, Func<Terminal, Command> Create)[] Commands =
     [
-        OfTestbed("demo", "Watch three simulated nodes survive a pulled cable"),
-        OfTestbed("sim", "Run clusters in virtual time, deterministically"),
-        OfTestbed("rehearse", "Learn how long your services would be down, before it happens"),
+        TestbedEntry("demo", "Watch three simulated nodes survive a pulled cable"),
+        TestbedEntry("sim", "Run clusters in virtual time, deterministically"),
+        TestbedEntry("rehearse", "Learn how long your services would be down, before it happens"),
         ("simulate", terminal =>
             terminal.Testbed?.CreateCommand("simulate", terminal)
                 ?? TransitionCommand.Create(terminal, simulator: null)),
         ("doctor", DoctorCommand.Create),
         ("import", ImportCommand.Create),
         ("export", ExportCommand.Create),
-        OfTestbed("real", "Run scenarios on real nodes in a lab of namespaces"),
+        TestbedEntry("real", "Run scenarios on real nodes in a lab of namespaces"),
         ("cluster", ClusterCommands.Create),
         ("node", NodeCommand.Create),
         ("resource", ResourceCommand.Create),
@@ -58,33 +58,33 @@ internal static class CommandLine
         ("barrier", BarrierCommand.Create),
         ("vote", VoteCommand.Create),
         ("mpi", MpiCommand.Create),
-        OfTestbed("history", "Judge the history of a group of processes"),
+        TestbedEntry("history", "Judge the history of a group of processes"),
         ("status", StatusCommand.Create),
         ("why", WhyCommand.Create),
         ("report", terminal => ReportCommand.Create(terminal, RunAsync)),
         ("query", QueryCommand.Create),
         ("wait", WaitCommand.Create),
         ("monitor", MonitorCommand.Create),
-        ("completion", terminal => CompletionCommand.Create(terminal, () => Tree(terminal))),
+        ("completion", terminal => CompletionCommand.Create(terminal, () => BuildTree(terminal))),
     ];
 
     /// <param name="only">
     /// The one command to build, because building all takes longer than most commands run. If no command has that name,
     /// all are built.
     /// </param>
-    public static Command Tree(Terminal terminal, string? only = null)
+    public static Command BuildTree(Terminal terminal, string? only = null)
     {
-        var program = new Command("ocf", "High availability, in a simulator and on real nodes")
+        var root = new Command("ocf", "High availability, in a simulator and on real nodes")
         {
             new HelpOption { Recursive = true },
             new VersionOption(terminal),
             Debug,
             NoColor,
         };
-        var given = Array.FindAll(Commands, each => each.Name == only);
-        foreach (var (_, create) in given is [] ? Commands : given) program.Add(create(terminal));
-        DryRunOptions.AddTo(program);
-        return program;
+        var matching = Array.FindAll(Commands, each => each.Name == only);
+        foreach (var (_, create) in matching is [] ? Commands : matching) root.Add(create(terminal));
+        DryRunOptions.AddTo(root);
+        return root;
     }
 
     /// <exception cref="TestbedNeeded">The terminal has no testbed, and the command needs one.</exception>
@@ -93,42 +93,44 @@ internal static class CommandLine
         // Read the process path now, so that the runtime caches it. After a package update, the kernel would report
         // the path of a deleted file.
         _ = Environment.ProcessPath;
-        if (args is [CommandGuard.Word, ..]) return CommandGuard.Run(args, terminal);
-        if (PcsAdvice.For(args) is { } advice)
+        if (args is [CommandGuard.StartArgument, ..]) return CommandGuard.Run(args, terminal);
+        if (PcsAdvice.Find(args) is { } advice)
         {
             await terminal.Error.WriteLineAsync($"ocf: Ocf differs from pcs here: {advice}");
             return ExitCode.Usage;
         }
 
-        var tree = Tree(terminal, args.FirstOrDefault());
+        var tree = BuildTree(terminal, args.FirstOrDefault());
         // A request for help on a command is rewritten to the form "COMMAND --help".
         var topic = HelpWords.FindTopic(tree, args);
         var words = topic is null ? HelpWords.TranslateVersion(args) : [.. topic, "--help"];
-        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, PcsWords.Translate(tree, words)));
+        var parsed =
+            tree.Parse(VerbatimArguments.InsertOptionTerminator(tree, PcsSyntaxTranslator.Translate(tree, words)));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         terminal.WrapLines(PrintsProse(parsed));
-        if (topic is not null && parsed.UnmatchedTokens.Count > 0) return Explain(parsed, terminal);
+        if (topic is not null && parsed.UnmatchedTokens.Count > 0) return ReportUsageError(parsed, terminal);
         if (parsed.Action is HelpAction && parsed.CommandResult.Command == tree)
         {
-            CommandOverview.Write(Tree(terminal), terminal.Output);
+            CommandOverview.Write(BuildTree(terminal), terminal.Output);
             return ExitCode.Success;
         }
 
-        var asked = parsed.Action is HelpAction or VersionAction;
-        if (!asked && (parsed.Errors.Count > 0 || FindUsageError(parsed.CommandResult) is not null))
-            return Explain(parsed, terminal);
+        var isHelpOrVersion = parsed.Action is HelpAction or VersionAction;
+        if (!isHelpOrVersion && (parsed.Errors.Count > 0 || FindUsageError(parsed.CommandResult) is not null))
+            return ReportUsageError(parsed, terminal);
         if (parsed.GetValue(NoColor)) terminal.UseColor = false;
-        terminal.Command = AuditedCommandLine.Of(parsed);
-        return await InvokeAsync(parsed, asked, terminal);
+        terminal.Command = AuditedCommandLine.Format(parsed);
+        return await InvokeAsync(parsed, isHelpOrVersion, terminal);
     }
 
     /// <summary>Runs the command, and turns its failures into messages and exit codes.</summary>
-    /// <param name="asked">The command only asks for the help or the version.</param>
-    private static async Task<int> InvokeAsync(ParseResult parsed, bool asked, Terminal terminal)
+    /// <param name="isHelpOrVersion">The command only asks for the help or the version.</param>
+    private static async Task<int> InvokeAsync(ParseResult parsed, bool isHelpOrVersion, Terminal terminal)
     {
         try
         {
-            if (!asked && CompatibilityMode.Error is { } error) throw new CommandFailure(ExitCode.Usage, error);
+            if (!isHelpOrVersion && CompatibilityMode.Error is { } error)
+                throw new CommandFailure(ExitCode.Usage, error);
             return await DryRunOptions.InvokeAsync(parsed, terminal, new InvocationConfiguration
             {
                 Output = terminal.Output,
@@ -149,7 +151,8 @@ internal static class CommandLine
         }
         catch (Exception bug) when (bug is not TestbedNeeded && !parsed.GetValue(Debug))
         {
-            await terminal.Error.WriteLineAsync($"ocf: internal error: {bug.GetType().Name}: {OneLine(bug.Message)}");
+            await terminal.Error
+                .WriteLineAsync($"ocf: internal error: {bug.GetType().Name}: {CollapseWhitespace(bug.Message)}");
             await terminal.Error.WriteLineAsync("ocf: this is a bug of ours; --debug shows where it is");
             return ExitCode.InternalError;
         }
@@ -161,7 +164,7 @@ internal static class CommandLine
     }
 
     /// <summary>Returns the entry for a command that the separate program <c>ocf-testbed</c> implements.</summary>
-    private static (string, Func<Terminal, Command>) OfTestbed(string name, string description) =>
+    private static (string, Func<Terminal, Command>) TestbedEntry(string name, string description) =>
         (name, terminal => TestbedCommand.Create(terminal, name, description));
 
     /// <summary>Returns whether the command's output is text for people, whose long lines may be wrapped.</summary>
@@ -185,13 +188,15 @@ internal static class CommandLine
     private static string? FindMisplacedOption(CommandResult command)
     {
         if (command.Parent is not CommandResult outer) return null;
-        var given = outer.Children.Select(child => child switch
+        var misplaced = outer.Children.Select(child => child switch
         {
             OptionResult { Implicit: false, Option.Recursive: false } option => option.Option.Name,
             ArgumentResult { Tokens: [var word, ..] } => word.Value,
             _ => null,
         }).OfType<string>().FirstOrDefault();
-        return given is null ? FindMisplacedOption(outer) : $"'{given}' cannot stand before '{command.Command.Name}'";
+        return misplaced is null
+            ? FindMisplacedOption(outer)
+            : $"'{misplaced}' cannot stand before '{command.Command.Name}'";
     }
 
     /// <summary>
@@ -205,15 +210,15 @@ internal static class CommandLine
         .FirstOrDefault();
 
     /// <summary>Prints what is wrong with the command line, and returns the exit code for a usage error.</summary>
-    private static int Explain(ParseResult parsed, Terminal terminal)
+    private static int ReportUsageError(ParseResult parsed, Terminal terminal)
     {
         var command = parsed.CommandResult;
-        var typed = parsed.UnmatchedTokens.FirstOrDefault();
+        var unknownWord = parsed.UnmatchedTokens.FirstOrDefault();
         // If the first word is unknown, blame the root command, even if the parser has matched the words after it.
-        if (parsed.Tokens is [var first, ..] && first.Value == typed) command = parsed.RootCommandResult;
-        if (typed is not null)
+        if (parsed.Tokens is [var first, ..] && first.Value == unknownWord) command = parsed.RootCommandResult;
+        if (unknownWord is not null)
         {
-            terminal.Error.WriteLine(DescribeUnknownWord(command, typed));
+            terminal.Error.WriteLine(DescribeUnknownWord(command, unknownWord));
         }
         else if (parsed.Errors.Count == 0)
         {
@@ -222,7 +227,7 @@ internal static class CommandLine
         else
         {
             foreach (var error in parsed.Errors.DistinctBy(error => error.Message))
-                terminal.Error.WriteLine($"ocf: {OneLine(error.Message)}");
+                terminal.Error.WriteLine($"ocf: {CollapseWhitespace(error.Message)}");
         }
 
         terminal.Error.WriteLine($"Try '{PathOf(command)} --help'.");
@@ -248,11 +253,11 @@ internal static class CommandLine
     }
 
     private static string? NearestCommand(CommandResult command, string word) =>
-        InsteadOfPcs(PathOf(command), word)
+        FindPcsEquivalent(PathOf(command), word)
         ?? Spelling.Nearest(word, command.Command.Subcommands.Select(inner => inner.Name));
 
     /// <summary>Maps a <c>pcs</c> command to its equivalent in Ocf, for use as a hint.</summary>
-    private static string? InsteadOfPcs(string path, string word) => (path, word) switch
+    private static string? FindPcsEquivalent(string path, string word) => (path, word) switch
     {
         ("ocf resource", "remove") => "delete",
         ("ocf resource", "status") => "ocf status",
@@ -274,6 +279,6 @@ internal static class CommandLine
     private static string PathOf(CommandResult command) =>
         command.Parent is CommandResult outer ? $"{PathOf(outer)} {command.Command.Name}" : command.Command.Name;
 
-    private static string OneLine(string text) =>
+    private static string CollapseWhitespace(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -10,15 +10,15 @@ if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
 if (args is [PriorityGuard.Argument, var node]) return PriorityGuard.Run(int.Parse(node));
 if (args is [AgentName.BuiltInArgument, .. var action]) return await new PostgreSqlAgent().RunAsync(action);
 if (args is [KeeperProcess.Argument, ..]) return Keeper.Run();
-var terminal = Terminal.OfProcess();
-if (Processors.Refusal is { } refusal)
+var terminal = Terminal.FromConsole();
+if (Processors.UnsupportedReason is { } refusal)
 {
     terminal.Error.WriteLine($"error: {refusal}");
     return ExitCode.Unavailable;
 }
 
 // The program may have been started under the name of a Pacemaker tool, which it then emulates.
-if (StandInProgram.ToolOfProcess() is { } tool)
+if (StandInProgram.GetInvokedToolName() is { } tool)
     return await new StandInProgram(terminal, Environment.GetEnvironmentVariable).RunAsync(tool, args);
 try
 {

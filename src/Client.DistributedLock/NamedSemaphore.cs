@@ -8,13 +8,13 @@ namespace Ocf.Client.DistributedLock;
 internal sealed class NamedSemaphore : IDistributedSemaphore
 {
     private readonly IClusterSemaphore _semaphore;
-    private readonly ProviderRules _rules;
+    private readonly ProviderRules _options;
 
-    public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderRules rules)
+    public NamedSemaphore(ILockScope locks, string name, int maxCount, ProviderRules options)
     {
-        Name = NamedLock.SafeName(name, reserved: "#");
+        Name = NamedLock.SafeName(name, reservedCharacters: "#");
         MaxCount = maxCount;
-        _rules = rules;
+        _options = options;
         _semaphore = locks.Semaphore(Name, maxCount);
     }
 
@@ -23,16 +23,16 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
     public int MaxCount { get; }
 
     public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryAcquirePermitAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        TryAcquirePermitAsync(_options.ValidateTimeout(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        new(TryAcquirePermitAsync(_rules.Checked(timeout), cancellationToken));
+        new(TryAcquirePermitAsync(_options.ValidateTimeout(timeout), cancellationToken));
 
     public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        AcquirePermitAsync(_rules.Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+        AcquirePermitAsync(_options.ValidateTimeout(timeout), cancellationToken).GetAwaiter().GetResult();
 
     public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        new(AcquirePermitAsync(_rules.Checked(timeout), cancellationToken));
+        new(AcquirePermitAsync(_options.ValidateTimeout(timeout), cancellationToken));
 
     private async Task<IHandle> AcquirePermitAsync(TimeSpan? timeout, CancellationToken cancellation) =>
         await TryAcquirePermitAsync(timeout, cancellation).ConfigureAwait(false) ?? throw new TimeoutException(
@@ -42,11 +42,11 @@ internal sealed class NamedSemaphore : IDistributedSemaphore
     {
         IHold? permit = null;
         await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
-        return permit is null ? null : new OcfDistributedLockHandle(permit, _rules);
+        return permit is null ? null : new OcfDistributedLockHandle(permit, _options);
 
-        async Task<bool> AttemptAsync(TimeSpan? rest)
+        async Task<bool> AttemptAsync(TimeSpan? remaining)
         {
-            permit = rest is { } wait
+            permit = remaining is { } wait
                 ? await _semaphore.TryAcquireAsync(wait, cancellation).ConfigureAwait(false)
                 : await _semaphore.AcquireAsync(cancellation).ConfigureAwait(false);
             return permit is not null;

@@ -11,23 +11,23 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     private readonly IAsyncDisposable _hold;
     private readonly ulong _permitToken;
     private readonly CancellationTokenSource _lost = new();
-    private readonly CancellationTokenRegistration _watch;
-    private readonly ProviderRules _rules;
+    private readonly CancellationTokenRegistration _lostRegistration;
+    private readonly ProviderRules _options;
     private bool _isDisposed;
 
-    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules rules)
+    internal OcfDistributedLockHandle(ILockHold hold, ProviderRules options)
     {
         _hold = hold;
-        _rules = rules;
-        _watch = hold.Lost.Register(_lost.Cancel);
+        _options = options;
+        _lostRegistration = hold.Lost.Register(_lost.Cancel);
     }
 
-    internal OcfDistributedLockHandle(IHold permit, ProviderRules rules)
+    internal OcfDistributedLockHandle(IHold permit, ProviderRules options)
     {
         _hold = permit;
-        _rules = rules;
+        _options = options;
         _permitToken = permit.Token;
-        _watch = permit.Lost.Register(_lost.Cancel);
+        _lostRegistration = permit.Lost.Register(_lost.Cancel);
     }
 
     /// <summary>
@@ -36,14 +36,14 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     /// </summary>
     ~OcfDistributedLockHandle()
     {
-        if (_rules.ReleaseOnCollection) _ = Task.Run(() => _hold.DisposeAsync().AsTask());
+        if (_options.ReleaseOnCollection) _ = Task.Run(() => _hold.DisposeAsync().AsTask());
     }
 
     /// <inheritdoc cref="LockHold.Token"/>
     public ulong FencingToken => (_hold as ILockHold)?.Token ?? _permitToken;
 
     /// <summary>Cancelled when the lock is lost, but not when it is released.</summary>
-    public CancellationToken HandleLostToken => _isDisposed && _rules.StrictChecks
+    public CancellationToken HandleLostToken => _isDisposed && _options.StrictChecks
         ? throw new ObjectDisposedException(nameof(OcfDistributedLockHandle))
         : _lost.Token;
 
@@ -64,11 +64,11 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     public ValueTask UpgradeToWriteLockAsync(TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         // This method is not async, so that a wrong handle or timeout throws at the call, and not from the task.
-        return AwaitAsync(Upgradeable().Name, TryUpgradeAsync(timeout, cancellationToken));
+        return ThrowIfTimedOutAsync(GetUpgradeableHold().Name, TryUpgradeAsync(timeout, cancellationToken));
 
-        async ValueTask AwaitAsync(string name, Task<bool> upgrade)
+        async ValueTask ThrowIfTimedOutAsync(string name, Task<bool> upgrade)
         {
-            if (!await upgrade.ConfigureAwait(false)) throw TimedAttempts.TimedOut(name, timeout);
+            if (!await upgrade.ConfigureAwait(false)) throw TimedAttempts.CreateTimeoutException(name, timeout);
         }
     }
 
@@ -80,11 +80,11 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     {
         _isDisposed = true;
         GC.SuppressFinalize(this);
-        _watch.Unregister();
+        _lostRegistration.Unregister();
         return _hold.DisposeAsync();
     }
 
-    private ILockHold Upgradeable()
+    private ILockHold GetUpgradeableHold()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         return _hold is ILockHold { Mode: NamedLock.Upgradeable } hold
@@ -94,9 +94,9 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
 
     private Task<bool> TryUpgradeAsync(TimeSpan? timeout, CancellationToken cancellation)
     {
-        var hold = Upgradeable();
+        var hold = GetUpgradeableHold();
         return TimedAttempts.RunAsync(
-            rest => hold.ConvertAsync(LockMode.Exclusive, wait: rest, cancellation: cancellation),
-            _rules.Checked(timeout), cancellation);
+            remaining => hold.ConvertAsync(LockMode.Exclusive, wait: remaining, cancellation: cancellation),
+            _options.ValidateTimeout(timeout), cancellation);
     }
 }

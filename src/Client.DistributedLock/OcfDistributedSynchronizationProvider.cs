@@ -22,19 +22,19 @@ public sealed class OcfDistributedSynchronizationProvider(ILockScope locks)
     /// </summary>
     public bool StrictChecks { get; init; }
 
-    private ProviderRules Rules => new(ReleaseOnCollection, StrictChecks);
+    private ProviderRules Options => new(ReleaseOnCollection, StrictChecks);
 
     /// <inheritdoc/>
-    public IDistributedLock CreateLock(string name) => new NamedLock(_locks, name, Rules);
+    public IDistributedLock CreateLock(string name) => new NamedLock(_locks, name, Options);
 
     /// <inheritdoc/>
     public IDistributedSemaphore CreateSemaphore(string name, int maxCount) =>
-        new NamedSemaphore(_locks, name, maxCount, Rules);
+        new NamedSemaphore(_locks, name, maxCount, Options);
 
     /// <inheritdoc/>
-    public IDistributedReaderWriterLock CreateReaderWriterLock(string name) => new NamedLock(_locks, name, Rules);
+    public IDistributedReaderWriterLock CreateReaderWriterLock(string name) => new NamedLock(_locks, name, Options);
 
     /// <inheritdoc/>
     public IDistributedUpgradeableReaderWriterLock CreateUpgradeableReaderWriterLock(string name) =>
-        new NamedLock(_locks, name, Rules);
+        new NamedLock(_locks, name, Options);
 }

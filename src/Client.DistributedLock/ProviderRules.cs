@@ -7,7 +7,7 @@ internal readonly record struct ProviderRules(bool ReleaseOnCollection, bool Str
     /// Validates a timeout. The interfaces require that a bad timeout throws at the call, and not from the task.
     /// </summary>
     /// <returns>Null for no limit.</returns>
-    public TimeSpan? Checked(TimeSpan? timeout)
+    public TimeSpan? ValidateTimeout(TimeSpan? timeout)
     {
         if (timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue) return null;
         if (timeout < TimeSpan.Zero)

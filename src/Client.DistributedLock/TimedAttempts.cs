@@ -9,11 +9,11 @@ namespace Ocf.Client.DistributedLock;
 /// </summary>
 internal static class TimedAttempts
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Repeats an attempt until it succeeds or the timeout expires.</summary>
     /// <param name="attempt">Makes one attempt with the given timeout; null means no limit.</param>
-    /// <param name="timeout">The result of <see cref="ProviderRules.Checked"/>.</param>
+    /// <param name="timeout">The result of <see cref="ProviderRules.ValidateTimeout"/>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>False after the timeout.</returns>
     public static async Task<bool> RunAsync(
@@ -21,17 +21,17 @@ internal static class TimedAttempts
     {
         cancellation.ThrowIfCancellationRequested();
         var began = Stopwatch.GetTimestamp();
-        var rest = timeout;
+        var remaining = timeout;
         while (true)
         {
-            var attemptTimeout = rest > TakeLock.MaxPatience ? TakeLock.MaxPatience : rest;
+            var attemptTimeout = remaining > TakeLock.MaxPatience ? TakeLock.MaxPatience : remaining;
             if (await attempt(attemptTimeout).ConfigureAwait(false)) return true;
-            rest = timeout - Stopwatch.GetElapsedTime(began) - Pause;
-            if (rest <= TimeSpan.Zero) return false;
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+            remaining = timeout - Stopwatch.GetElapsedTime(began) - RetryDelay;
+            if (remaining <= TimeSpan.Zero) return false;
+            await Task.Delay(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
-    public static TimeoutException TimedOut(string name, TimeSpan? timeout) =>
+    public static TimeoutException CreateTimeoutException(string name, TimeSpan? timeout) =>
         new($"the lock '{name}' was not granted within {timeout}; see 'ocf lock explain'");
 }

@@ -66,12 +66,13 @@ public sealed class Cluster : ICluster, INodeLink
         field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
     /// <summary>The connections that locks and elections share.</summary>
-    internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
+    internal HoldConnectionPool ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
 
-    private LeaseTraffic Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
+    private LeaseStateClient Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
 
     /// <summary>The connections that process groups share.</summary>
-    private GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
+    private GroupConnectionPool GroupLines =>
+        LazyInitializer.EnsureInitialized(ref field, () => new GroupConnectionPool(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>
     public IAsyncEnumerable<NumberedMembership> WatchNumberedMembershipAsync(CancellationToken cancellation = default)
@@ -114,7 +115,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(
         string election, TimeSpan lease, string text = "", CancellationToken cancellation = default) =>
-        new Lease(ElectionLines, Leases, election, lease).AcquireAsync(text, cancellation);
+        new LeasedElection(ElectionLines, Leases, election, lease).AcquireAsync(text, cancellation);
 
     /// <summary>
     /// Joins a process group, through which clients on all nodes find each other and exchange messages. The client is a
@@ -167,9 +168,9 @@ public sealed class Cluster : ICluster, INodeLink
         string group, GroupOptions options, int weight = 1, CancellationToken cancellation = default)
     {
         var voters = string.Join(',', options.Voters);
-        var sets = options.TextOfQuorumSets();
+        var quorumSets = options.EncodeQuorumSets();
         var quorum = (GroupQuorumRule)options.Quorum;
-        var join = new JoinVoting(group, options.Text, weight, quorum, voters, sets, options.Admission);
+        var join = new JoinVoting(group, options.Text, weight, quorum, voters, quorumSets, options.Admission);
         return VotingGroup.JoinAsync(this, join, cancellation);
     }
 
@@ -180,14 +181,14 @@ public sealed class Cluster : ICluster, INodeLink
 
     /// <summary>Lists the existing groups by name, with their numbers of members.</summary>
     public Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(CancellationToken cancellation = default) =>
-        GroupListing.NamesAsync(this, cancellation);
+        GroupListing.ListGroupsAsync(this, cancellation);
 
     /// <summary>
     /// Lists the current members of a group, or none if it does not exist. The members do not notice this call.
     /// </summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public Task<IReadOnlyList<GroupMember>> ListMembersAsync(string group, CancellationToken cancellation = default) =>
-        GroupListing.MembersAsync(this, group, cancellation);
+        GroupListing.ListMembersAsync(this, group, cancellation);
 
     /// <summary>
     /// Returns which resources run where. A member that does not answer delays this by at most one token timeout.
@@ -245,23 +246,23 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="cancellation">Ends the work and the wait.</param>
     public async Task WhileQuorateAsync(Func<CancellationToken, Task> work, CancellationToken cancellation = default)
     {
-        await MembershipCalls.EnsureNodeAsync(this, cancellation).ConfigureAwait(false);
+        await MembershipCalls.EnsureNodeAnswersAsync(this, cancellation).ConfigureAwait(false);
         while (true)
         {
-            await UntilAsync(isQuorate: true, cancellation).ConfigureAwait(false);
-            using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            var lost = UntilAsync(isQuorate: false, ending.Token);
-            var working = work(ending.Token);
-            await Task.WhenAny(working, lost).ConfigureAwait(false);
+            await WaitForQuorumStateAsync(isQuorate: true, cancellation).ConfigureAwait(false);
+            using var workCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            var quorumLost = WaitForQuorumStateAsync(isQuorate: false, workCancellation.Token);
+            var workTask = work(workCancellation.Token);
+            await Task.WhenAny(workTask, quorumLost).ConfigureAwait(false);
             // Work that ends only after the cancellation below was interrupted, and runs again when quorum returns.
-            var isDone = working.IsCompleted;
-            await ending.CancelAsync().ConfigureAwait(false);
+            var hasFinishedByItself = workTask.IsCompleted;
+            await workCancellation.CancelAsync().ConfigureAwait(false);
             try
             {
-                await working.ConfigureAwait(false);
-                if (isDone) return;
+                await workTask.ConfigureAwait(false);
+                if (hasFinishedByItself) return;
             }
-            catch (OperationCanceledException) when (!isDone && !cancellation.IsCancellationRequested)
+            catch (OperationCanceledException) when (!hasFinishedByItself && !cancellation.IsCancellationRequested)
             {
                 // Quorum was lost, and the work has ended as it should.
             }
@@ -324,10 +325,10 @@ public sealed class Cluster : ICluster, INodeLink
         string group, GroupOptions options, int weight, CancellationToken cancellation) =>
         await JoinVotingAsync(group, options, weight, cancellation).ConfigureAwait(false);
 
-    private async Task UntilAsync(bool isQuorate, CancellationToken cancellation)
+    private async Task WaitForQuorumStateAsync(bool isQuorate, CancellationToken cancellation)
     {
-        await foreach (var now in WatchMembershipAsync(cancellation).ConfigureAwait(false))
-            if (now.IsQuorate == isQuorate)
+        await foreach (var membership in WatchMembershipAsync(cancellation).ConfigureAwait(false))
+            if (membership.IsQuorate == isQuorate)
                 return;
     }
 }

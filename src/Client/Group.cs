@@ -12,43 +12,45 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class Group : IGroup
 {
-    private readonly GroupPlace _place;
+    private readonly GroupMembership _membership;
     private readonly string _name;
     private readonly GroupSender _sender;
     private readonly GroupReader _reader;
-    private readonly StateWait? _stateWait;
+    private readonly StateTransferMonitor? _stateTransferMonitor;
     private readonly GroupInbox _inbox;
     private readonly bool _isSendOnly;
-    private readonly CancellationTokenSource _ending = new();
-    private readonly Func<ReadOnlyMemory<byte>>? _state;
+    private readonly CancellationTokenSource _disposal = new();
+    private readonly Func<ReadOnlyMemory<byte>>? _getState;
     private readonly Action<Group, GroupEvent>? _handler;
-    private readonly Task _working;
+    private readonly Task _receiveLoop;
     private volatile RequestRefusedException? _refusal;
     private bool _isDisposed;
 
     // The options are null for a client that only listens, and is not a member.
-    private Group(GroupPlace place, string name, GroupOptions? options, TimeSpan timeout)
+    private Group(GroupMembership membership, string name, GroupOptions? options, TimeSpan timeout)
     {
-        _place = place;
+        _membership = membership;
         _name = name;
-        _state = options?.State;
+        _getState = options?.State;
         _handler = options?.Handler;
         _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false, isMember: options is not null);
         _inbox = new GroupInbox(timeout);
         _isSendOnly = options is { IsSendOnly: true };
-        _sender = new GroupSender(place, name, _inbox.Wake);
-        _stateWait = options?.State is null ? null : new StateWait(_reader, options, GiveUp);
+        _sender = new GroupSender(membership, name, _inbox.Wake);
+        _stateTransferMonitor =
+            options?.State is null ? null : new StateTransferMonitor(_reader, options, AbandonStateTransfer);
         if (_handler is null)
         {
-            _working = ReceiveAsync();
+            _receiveLoop = RunReceiveLoopAsync();
             return;
         }
 
         // A handler gets a dedicated thread. Start it last, because the handler may leave the group at once.
-        var thread = ClientEnvironment.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.LongRunning;
-        var hearing = new Task<Task>(ReceiveAsync, thread);
-        _working = hearing.Unwrap();
-        hearing.Start(TaskScheduler.Default);
+        var creationOptions =
+            ClientEnvironment.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.LongRunning;
+        var receiveTask = new Task<Task>(RunReceiveLoopAsync, creationOptions);
+        _receiveLoop = receiveTask.Unwrap();
+        receiveTask.Start(TaskScheduler.Default);
     }
 
     /// <summary>This client as the others see it; null before its first event, and if it only listens.</summary>
@@ -58,7 +60,7 @@ public sealed class Group : IGroup
     /// Whether the group has quorum, as the node last reported. False before the first report, and if the group has no
     /// quorum rule.
     /// </summary>
-    public bool HasQuorum => _reader.HasQuorum && !_working.IsCompleted;
+    public bool HasQuorum => _reader.HasQuorum && !_receiveLoop.IsCompleted;
 
     /// <summary>
     /// Sends a text to the group. When the task completes, the message has its position in the total order.
@@ -81,7 +83,7 @@ public sealed class Group : IGroup
     /// The message required quorum, and the members changed while it was in flight.
     /// </exception>
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
-        SendOneAsync(new ReadOnlySequence<byte>(content), how);
+        SendMessageAsync(new ReadOnlySequence<byte>(content), how);
 
     /// <summary>
     /// Sends a message of at most 32 KiB, unless one with this key was already sent in the group. In that case the task
@@ -95,12 +97,13 @@ public sealed class Group : IGroup
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
         var validKey = key.Validate();
-        return _sender.SendAsync(new(content), GroupItemKind.Said, how: GroupService.Serve(how), key: validKey);
+        return _sender.SendAsync(
+            new(content), GroupItemKind.Said, guarantee: GroupService.GetEffectiveFlags(how), key: validKey);
     }
 
     /// <summary>Sends several buffers as one message. They must not be modified until the task completes.</summary>
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed) =>
-        SendOneAsync(BufferChain.Of(buffers), how);
+        SendMessageAsync(BufferChain.ToSequence(buffers), how);
 
     /// <summary>
     /// Sends a message. A cancellation ends the wait, and the message may still be delivered, whole and in its order.
@@ -108,7 +111,8 @@ public sealed class Group : IGroup
     /// </summary>
     [OverloadResolutionPriority(-1)]
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? SendAsync(Kept(content, cancellation), how).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation)
+            ?? SendAsync(CopyIfCancellable(content, cancellation), how).WaitAsync(cancellation);
 
     /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
     [OverloadResolutionPriority(-1)]
@@ -117,7 +121,7 @@ public sealed class Group : IGroup
 
     /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
     public Task SendAsync(string text, GroupSend how, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? SendAsync(text, how).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation) ?? SendAsync(text, how).WaitAsync(cancellation);
 
     /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
     [OverloadResolutionPriority(-1)]
@@ -127,22 +131,25 @@ public sealed class Group : IGroup
     /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
     public Task SendAsync(
         ReadOnlyMemory<byte> content, MessageKey key, GroupSend how, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? SendAsync(Kept(content, cancellation), key, how).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation)
+            ?? SendAsync(CopyIfCancellable(content, cancellation), key, how).WaitAsync(cancellation);
 
     /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? SendAsync(BufferChain.Of(buffers).ToArray(), how).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation)
+            ?? SendAsync(BufferChain.ToSequence(buffers).ToArray(), how).WaitAsync(cancellation);
 
     /// <summary>Answers a message with at most 32 KiB. Its sender alone gets a <see cref="GroupReply"/>.</summary>
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
-        return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Call, about: message.Number);
+        return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Call, inReplyTo: message.Number);
     }
 
     /// <summary>Replies to a message. Cancellation ends only the wait.</summary>
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? ReplyAsync(message, Kept(content, cancellation)).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation)
+            ?? ReplyAsync(message, CopyIfCancellable(content, cancellation)).WaitAsync(cancellation);
 
     /// <summary>Changes the text that the other members see for this one, to at most 128 bytes.</summary>
     public Task SetTextAsync(string text)
@@ -153,28 +160,28 @@ public sealed class Group : IGroup
 
     /// <summary>Changes this member's text. Cancellation ends only the wait.</summary>
     public Task SetTextAsync(string text, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? SetTextAsync(text).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation) ?? SetTextAsync(text).WaitAsync(cancellation);
 
     /// <summary>Expels another member. It can join again.</summary>
-    public Task ExpelAsync(GroupMember member) => AboutAsync(member, GroupItemKind.Expelled);
+    public Task ExpelAsync(GroupMember member) => SendMemberActionAsync(member, GroupItemKind.Expelled);
 
     /// <summary>Expels another member. Cancellation ends only the wait.</summary>
     public Task ExpelAsync(GroupMember member, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? ExpelAsync(member).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation) ?? ExpelAsync(member).WaitAsync(cancellation);
 
     /// <summary>Admits a client that has asked to join.</summary>
-    public Task AdmitAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Allowed);
+    public Task AdmitAsync(GroupMember program) => SendMemberActionAsync(program, GroupItemKind.Allowed);
 
     /// <summary>Admits a client that has asked to join. Cancellation ends only the wait.</summary>
     public Task AdmitAsync(GroupMember program, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? AdmitAsync(program).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation) ?? AdmitAsync(program).WaitAsync(cancellation);
 
     /// <summary>Refuses a client that has asked to join.</summary>
-    public Task RefuseAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Refused);
+    public Task RefuseAsync(GroupMember program) => SendMemberActionAsync(program, GroupItemKind.Refused);
 
     /// <summary>Refuses a client that has asked to join. Cancellation ends only the wait.</summary>
     public Task RefuseAsync(GroupMember program, CancellationToken cancellation) =>
-        IfCancelled(cancellation) ?? RefuseAsync(program).WaitAsync(cancellation);
+        GetCancelledTaskOrNull(cancellation) ?? RefuseAsync(program).WaitAsync(cancellation);
 
     /// <summary>Reads the group's events in order.</summary>
     /// <exception cref="NodeUnavailableException">
@@ -189,9 +196,9 @@ public sealed class Group : IGroup
         _inbox.BeginReading();
         try
         {
-            while (await _inbox.WaitToTakeAsync(cancellation).ConfigureAwait(false))
-                while (_inbox.Take() is { } groupEvent)
-                    if (!TryAnswer(groupEvent))
+            while (await _inbox.WaitForEventAsync(cancellation).ConfigureAwait(false))
+                while (_inbox.Dequeue() is { } groupEvent)
+                    if (!TryAnswerStateRequest(groupEvent))
                         yield return groupEvent;
         }
         finally
@@ -200,25 +207,26 @@ public sealed class Group : IGroup
         }
 
         if (_refusal is { } refusal) throw refusal;
-        if (_ending.IsCancellationRequested) yield break;
-        if (_inbox.IsDiscarding) await _place.LeaveAsync(hasFailed: true).ConfigureAwait(false);
+        if (_disposal.IsCancellationRequested) yield break;
+        if (_inbox.IsDiscarding) await _membership.LeaveAsync(hasFailed: true).ConfigureAwait(false);
         throw new NodeUnavailableException(
-            $"{_place.Cause}the place in '{_name}' is lost: the node has ended, or this client did not read in time");
+            $"{_membership.ErrorPrefix}the place in '{_name}' is lost: the node has ended, or this client did not read in time");
     }
 
     /// <summary>Leaves the group.</summary>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, true)) return;
-        await _ending.CancelAsync().ConfigureAwait(false);
+        await _disposal.CancelAsync().ConfigureAwait(false);
         _sender.End();
-        await _place.LeaveAsync(hasFailed: false).ConfigureAwait(false);
-        await _working.ConfigureAwait(false);
-        _ending.Dispose();
+        await _membership.LeaveAsync(hasFailed: false).ConfigureAwait(false);
+        await _receiveLoop.ConfigureAwait(false);
+        _disposal.Dispose();
     }
 
     internal static async Task<Group> OpenAsync(
-        INodeLink link, GroupLines lines, string name, GroupOptions? options, CancellationToken cancellation)
+        INodeLink link, GroupConnectionPool connections, string name, GroupOptions? options,
+        CancellationToken cancellation)
     {
         GroupNames.Validate(name);
         if (options?.Admission is not null)
@@ -226,7 +234,7 @@ public sealed class Group : IGroup
         if (options is { IsSendOnly: true } && (options.State is not null || options.Handler is not null))
             throw new ArgumentException("a member with a State or Handler cannot be IsSendOnly", nameof(options));
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
-        var sets = options?.TextOfQuorumSets() ?? "";
+        var quorumSets = options?.EncodeQuorumSets() ?? "";
         // A client that only listens has no options, and accepts all rules.
         var rules = options is null
             ? default
@@ -236,100 +244,102 @@ public sealed class Group : IGroup
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
         var isMember = options is not null;
-        var join = new JoinGroup(name, options?.Text ?? "", isMember, rules, keepsState, voters, sets)
+        var join = new JoinGroup(name, options?.Text ?? "", isMember, rules, keepsState, voters, quorumSets)
         {
             WantsViews = options is { WantsViews: true },
         };
         var hasHandler = options?.Handler is not null;
-        var place = await lines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
-        return new Group(place, name, options, link.Options.RequestTimeout);
+        var membership = await connections.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
+        return new Group(membership, name, options, link.Options.RequestTimeout);
     }
 
     /// <summary>Returns a cancelled task if the token is already cancelled, and otherwise null.</summary>
-    private static Task? IfCancelled(CancellationToken cancellation) =>
+    private static Task? GetCancelledTaskOrNull(CancellationToken cancellation) =>
         cancellation.IsCancellationRequested ? Task.FromCanceled(cancellation) : null;
 
     /// <summary>Copies the content if the caller may cancel its wait and then reuse the buffer.</summary>
-    private static ReadOnlyMemory<byte> Kept(ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
+    private static ReadOnlyMemory<byte> CopyIfCancellable(
+        ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
         cancellation.CanBeCanceled ? content.ToArray() : content;
 
-    private Task SendOneAsync(ReadOnlySequence<byte> content, GroupSend how)
+    private Task SendMessageAsync(ReadOnlySequence<byte> content, GroupSend how)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, SayInGroup.MaxLength);
-        return _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
+        return _sender.SendAsync(content, GroupItemKind.Said, guarantee: GroupService.GetEffectiveFlags(how));
     }
 
-    private Task AboutAsync(GroupMember member, GroupItemKind kind) =>
+    private Task SendMemberActionAsync(GroupMember member, GroupItemKind kind) =>
         _sender.SendAsync(ReadOnlySequence<byte>.Empty, kind, member.Call);
 
     /// <summary>
     /// Answers a request for the group's state. Returns false for any other event, which goes to the application.
     /// </summary>
-    private bool TryAnswer(GroupEvent groupEvent)
+    private bool TryAnswerStateRequest(GroupEvent groupEvent)
     {
-        if (groupEvent is not StateAsked asked) return false;
+        if (groupEvent is not StateAsked request) return false;
         // Send in the background: the state goes in parts, which are confirmed while the client keeps reading.
-        if (_state is not null) _ = GiveStateAsync(asked, _state());
+        if (_getState is not null) _ = SendStateAsync(request, _getState());
         return true;
     }
 
-    private void Handle(Action<Group, GroupEvent> handler, GroupEvent groupEvent)
+    private void InvokeHandler(Action<Group, GroupEvent> handler, GroupEvent groupEvent)
     {
         try
         {
-            if (!TryAnswer(groupEvent)) handler(this, groupEvent);
+            if (!TryAnswerStateRequest(groupEvent)) handler(this, groupEvent);
         }
         catch (Exception fault)
         {
             // Break the connection, so that the other members see this client as dead.
             _inbox.Complete(fault);
-            _place.Break();
+            _membership.Break();
             throw new OperationCanceledException();
         }
     }
 
-    private async Task GiveStateAsync(StateAsked asked, ReadOnlyMemory<byte> state)
+    private async Task SendStateAsync(StateAsked request, ReadOnlyMemory<byte> state)
     {
         try
         {
-            await _sender.SendAsync(new(state), GroupItemKind.StateGiven, asked.By, about: asked.Request)
+            await _sender.SendAsync(new(state), GroupItemKind.StateGiven, request.By, inReplyTo: request.Request)
                 .ConfigureAwait(false);
         }
-        catch (Exception end) when (end is NodeUnavailableException or RequestRefusedException)
+        catch (Exception exception) when (exception is NodeUnavailableException or RequestRefusedException)
         {
             // This client is no longer a member, so the joining client asks the next one.
         }
     }
 
     /// <summary>Processes the node's answers until the membership ends.</summary>
-    private async Task ReceiveAsync()
+    private async Task RunReceiveLoopAsync()
     {
         try
         {
-            while (_refusal is null && await _place.ReadAsync(_ending.Token).ConfigureAwait(false) is { } response)
+            while (_refusal is null
+                && await _membership.ReadAsync(_disposal.Token).ConfigureAwait(false) is { } response)
             {
                 // Batch what the handler sends, until the answers that have already arrived are processed.
-                if (_handler is not null) _sender.Gather();
+                if (_handler is not null) _sender.BeginBatch();
                 if (response.Answer is SaidInGroup { Outcome: var outcome })
                 {
                     // An outcome for the join call itself means that this client was refused or expelled.
-                    if (response.Call == _place.Call) _refusal = Refusal(outcome);
+                    if (response.Call == _membership.Call) _refusal = CreateRefusal(outcome);
                     else _sender.OnSendResult(response.Call, outcome);
                 }
 
-                if (response.Answer is GroupStateTold) _stateWait?.Pause();
+                if (response.Answer is GroupStateTold) _stateTransferMonitor?.StopTimer();
                 foreach (var groupEvent in _reader.Read(response.Answer))
                 {
-                    if (_handler is not null) Handle(_handler, groupEvent);
+                    if (_handler is not null) InvokeHandler(_handler, groupEvent);
                     else if (!_isSendOnly) _inbox.Add(groupEvent);
                 }
 
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
-                _stateWait?.Check();
-                if (_handler is not null && !_place.HasAnswer) _sender.Flush();
+                _stateTransferMonitor?.EnforceLimits();
+                if (_handler is not null && !_membership.HasAnswer) _sender.Flush();
             }
         }
-        catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)
+        catch (Exception exception) when (exception is OperationCanceledException or ObjectDisposedException)
         {
             // The client is leaving the group.
         }
@@ -338,7 +348,7 @@ public sealed class Group : IGroup
             _refusal = refused;
         }
 
-        _stateWait?.Dispose();
+        _stateTransferMonitor?.Dispose();
         _reader.DropBacklog();
         _sender.End();
         _inbox.Complete();
@@ -346,26 +356,26 @@ public sealed class Group : IGroup
 
     private async ValueTask WaitForReaderAsync()
     {
-        await _inbox.WaitForRoomAsync(_sender, _ending.Token).ConfigureAwait(false);
+        await _inbox.WaitForRoomAsync(_sender, _disposal.Token).ConfigureAwait(false);
         // Leave, because new members would ask this one for a state that is now incomplete.
-        if (_inbox.IsDiscarding && _state is not null) _ = _place.LeaveAsync(hasFailed: true);
+        if (_inbox.IsDiscarding && _getState is not null) _ = _membership.LeaveAsync(hasFailed: true);
     }
 
     /// <summary>
     /// Gives up waiting for the group's state. Leaving also ends a read that is waiting for the node.
     /// </summary>
-    private void GiveUp(string why)
+    private void AbandonStateTransfer(string why)
     {
         _refusal ??= new RequestRefusedException($"'{_name}': {why}") { Reason = RefusalReason.TryAgain };
-        _ = _place.LeaveAsync(hasFailed: false);
+        _ = _membership.LeaveAsync(hasFailed: false);
     }
 
-    private RequestRefusedException Refusal(GroupOutcome outcome) => new($"'{_name}': {WhyOut(outcome)}")
+    private RequestRefusedException CreateRefusal(GroupOutcome outcome) => new($"'{_name}': {DescribeRefusal(outcome)}")
     {
-        Reason = GroupSender.ReasonOf(outcome),
+        Reason = GroupSender.ToRefusalReason(outcome),
     };
 
-    private static string WhyOut(GroupOutcome outcome) => outcome switch
+    private static string DescribeRefusal(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.OtherRules => "the group has other rules than this client wants",
         GroupOutcome.Refused => "a member has refused this client",

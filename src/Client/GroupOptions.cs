@@ -104,16 +104,16 @@ public sealed record GroupOptions
     /// <summary>
     /// Validates the quorum sets and encodes them as text. The node checks them too, but cannot say what is wrong.
     /// </summary>
-    internal string TextOfQuorumSets()
+    internal string EncodeQuorumSets()
     {
         var hasSets = QuorumSets.Count > 0;
         var needsSets = Quorum == GroupQuorum.Sets;
         if (hasSets != needsSets || QuorumSets.Count > Groups.QuorumSets.MaxSets)
             throw new ArgumentException("the rule GroupQuorum.Sets needs 1 to 64 QuorumSets, and other rules none");
-        foreach (var one in QuorumSets)
-            if (QuorumSets.FirstOrDefault(set => !set.Intersect(one).Any()) is { } other)
+        foreach (var quorumSet in QuorumSets)
+            if (QuorumSets.FirstOrDefault(set => !set.Intersect(quorumSet).Any()) is { } disjointSet)
                 throw new ArgumentException(
-                    $"the quorum sets [{string.Join(", ", one)}] and [{string.Join(", ", other)}] could act in two "
+                    $"the quorum sets [{string.Join(", ", quorumSet)}] and [{string.Join(", ", disjointSet)}] could act in two "
                     + "partitions at once; give them a node in common");
         var text = string.Join(';', QuorumSets.Select(set => string.Join(',', set)));
         TextLimit.Check(text, JoinGroup.MaxNames, "the list of quorum sets");

@@ -20,10 +20,10 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
     public static async Task<MessageKey> CreateAsync(
         Cluster cluster, string text, CancellationToken cancellation = default)
     {
-        var own = await MembershipCalls.WatchAsync(cluster, cancellation)
-            .SelectMany(now => now.Members.Where(member => member.Name == now.Node))
+        var localNode = await MembershipCalls.WatchAsync(cluster, cancellation)
+            .SelectMany(membership => membership.Members.Where(member => member.Name == membership.Node))
             .FirstAsync(cancellation).ConfigureAwait(false);
-        return new MessageKey(text, own.Name, own.Incarnation);
+        return new MessageKey(text, localNode.Name, localNode.Incarnation);
     }
 
     internal DeduplicationKey Validate()
@@ -31,7 +31,7 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
         if (Text == "" || Node == "" || Life == 0)
             throw new ArgumentException("a key needs a text, a node and an incarnation; use MessageKey.CreateAsync");
         TextLimit.Check(Text, StateCommand.MaxOnce, "the key of a message");
-        TextLimit.Check(Node, most: 255, "the name of a node");
+        TextLimit.Check(Node, maxBytes: 255, "the name of a node");
         return new DeduplicationKey(Text, Node, Life);
     }
 }

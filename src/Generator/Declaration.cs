@@ -10,7 +10,7 @@ namespace Ocf.Generator;
 /// </param>
 /// <param name="Since">The protocol level that introduced the type.</param>
 /// <param name="IsRecord">Whether it derives from the kernel's record type. This is not the C# keyword.</param>
-/// <param name="IsChecked">Whether the type has its own check that it is well-formed.</param>
+/// <param name="HasWellFormedCheck">Whether the type has its own check that it is well-formed.</param>
 /// <param name="Retired">The numbers of removed fields.</param>
 /// <param name="ReleasedAt">The protocol levels at which it was released with fewer fields.</param>
 internal sealed record Declaration(
@@ -20,7 +20,7 @@ internal sealed record Declaration(
     int? Tag,
     bool IsRecord,
     int Since,
-    bool IsChecked,
+    bool HasWellFormedCheck,
     IReadOnlyList<Field> Fields,
     IReadOnlyList<int> Retired,
     IReadOnlyList<int> ReleasedAt);
@@ -38,20 +38,20 @@ internal enum Count
 /// <param name="Default">The value of an absent field, if that is not zero or empty.</param>
 /// <param name="Max">The maximum number of elements of a list.</param>
 internal sealed record Field(
-    string Name, int Number, int Since, Count Count, ValueForm Form, long Max, string? Default)
+    string Name, int Number, int Since, Count Cardinality, ValueForm Form, long Max, string? Default)
 {
     /// <summary>
     /// Whether this is a list of numbers. Those are packed into one field, whereas each text or message in a list has
     /// its own.
     /// </summary>
-    public bool IsNumbers => Count == Count.List && Form is NumberForm;
+    public bool IsPackedList => Cardinality == Count.List && Form is NumberForm;
 
     /// <summary>The local variable that holds it while a message is read.</summary>
-    public string Local => char.ToLowerInvariant(Name[0]) + Name.Substring(1) + "Value";
+    public string LocalName => char.ToLowerInvariant(Name[0]) + Name.Substring(1) + "Value";
 
     /// <summary>Returns the protobuf key of this field, which is its number and a wire type, as a C# literal.</summary>
     public string KeyOf(int wireType) => $"{Number << 3 | wireType}u";
 
     /// <summary>The key with which the field is written. A packed list has wire type 2, length-delimited.</summary>
-    public string Key => KeyOf(IsNumbers ? 2 : Form.WireType);
+    public string Key => KeyOf(IsPackedList ? 2 : Form.WireType);
 }

@@ -25,14 +25,14 @@ internal sealed class DeclarationReader
     private Declaration Read()
     {
         var syntax = _type.DeclaringSyntaxReferences.Select(each => each.GetSyntax()).OfType<RecordDeclarationSyntax>();
-        if (!_type.IsRecord || !syntax.Any(each => each.Modifiers.Any(word => word.Text == "partial")))
+        if (!_type.IsRecord || !syntax.Any(each => each.Modifiers.Any(modifier => modifier.Text == "partial")))
             ReportFault(_type, "must be a partial record, so that its encoder can be generated");
         if (_type.ContainingType is not null)
             ReportFault(_type, "must stand in its namespace, not within another type");
         if (_type.ContainingNamespace.IsGlobalNamespace)
             ReportFault(_type, "must stand in a namespace; add one to its file");
-        var retired = AttributesOf(_type, "RetiredAttribute").Select(each => (int)ValueOf(each)).ToList();
-        var fields = FieldsOf(retired);
+        var retired = AttributesOf(_type, "RetiredAttribute").Select(each => (int)FirstArgumentOf(each)).ToList();
+        var fields = ReadFields(retired);
         foreach (var number in retired)
         {
             var isInRange = number >= 1 && number <= fields.Count + retired.Count;
@@ -42,14 +42,14 @@ internal sealed class DeclarationReader
 
         if (Contains(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
             ReportFault(_type, "contains itself; bytes from outside must decide no depth");
-        var wire = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
+        var wireArguments = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
         return new Declaration(
             _type.ContainingNamespace.ToDisplayString(),
             _type.Name,
             _type.IsValueType ? "record struct" : "record",
-            TagOf(wire),
+            ReadTag(wireArguments),
             DerivesFrom(KernelNames.Record),
-            SinceOf(_type),
+            ReadSinceLevel(_type),
             _type.AllInterfaces.Any(each => each.Name == "IWireChecked"),
             fields,
             retired,
@@ -63,45 +63,47 @@ internal sealed class DeclarationReader
         select Convert.ToInt32(level.Value, Culture);
 
     /// <summary>Returns the tag that <c>[Wire(family, number)]</c> gives, or null for a plain <c>[Wire]</c>.</summary>
-    private int? TagOf(IReadOnlyList<TypedConstant> wire)
+    private int? ReadTag(IReadOnlyList<TypedConstant> wireArguments)
     {
         var hasTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
-        if (hasTag != (wire.Count == 2))
+        if (hasTag != (wireArguments.Count == 2))
             ReportFault(_type, hasTag
                 ? "is a message or record: say its component's family and its number in it, [Wire(family, number)]"
                 : "is neither a message nor a record, and so has no number: [Wire]");
-        if (wire.Count != 2 || wire[0].Value is not int family || wire[1].Value is not int number) return null;
+        if (wireArguments.Count != 2 || wireArguments[0].Value is not int family
+            || wireArguments[1].Value is not int number) return null;
         if (family is < 0 or > 1000 || number is < 0 or >= KernelNames.FamilySize)
             ReportFault(_type, $"has the number {family}.{number}; families go to 1000 and their numbers from 0 to 63");
         return family * KernelNames.FamilySize + number;
     }
 
     /// <summary>Reads the primary constructor's parameters as fields. Their numbers skip the retired ones.</summary>
-    private List<Field> FieldsOf(IReadOnlyList<int> retired)
+    private List<Field> ReadFields(IReadOnlyList<int> retired)
     {
         var fields = new List<Field>();
         var constructor = _type.InstanceConstructors.FirstOrDefault(each => each.Parameters.Length > 0
-            && each.DeclaringSyntaxReferences.Any(place => place.GetSyntax() is RecordDeclarationSyntax));
+            && each.DeclaringSyntaxReferences.Any(reference => reference.GetSyntax() is RecordDeclarationSyntax));
         if (constructor is null) return fields;
         var number = 0;
-        var last = 1;
+        var previousLevel = 1;
         foreach (var parameter in constructor.Parameters)
         {
             number++;
             while (retired.Contains(number)) number++;
-            if (FieldOf(parameter, number) is not { } field) continue;
-            if (field.Since < last) ReportFault(parameter, "is older than the field before it; a new field comes last");
-            last = field.Since;
+            if (ReadField(parameter, number) is not { } field) continue;
+            if (field.Since < previousLevel)
+                ReportFault(parameter, "is older than the field before it; a new field comes last");
+            previousLevel = field.Since;
             fields.Add(field);
         }
 
         return fields;
     }
 
-    private Field? FieldOf(IParameterSymbol parameter, int number)
+    private Field? ReadField(IParameterSymbol parameter, int number)
     {
         var bounds = AttributesOf(parameter, "MaxAttribute").FirstOrDefault()?.ConstructorArguments;
-        long? max = bounds is { } given ? (long?)given[0].Value : null;
+        long? max = bounds is { } arguments ? (long?)arguments[0].Value : null;
         var isFixed = AttributesOf(parameter, "Fixed64Attribute").Any();
         var (count, type) = Unwrap(parameter.Type);
         if (count == Count.List && max is null)
@@ -111,23 +113,24 @@ internal sealed class DeclarationReader
         }
 
         // On a list, the first argument of [Max] limits the number of elements, and the second each element.
-        var ownMax = max;
-        if (count == Count.List) ownMax = bounds is [_, { Value: long each }] ? each : null;
-        var (form, fault) = FormReader.Of(type, ownMax, isFixed);
+        var valueMax = max;
+        if (count == Count.List) valueMax = bounds is [_, { Value: long elementMax }] ? elementMax : null;
+        var (form, fault) = FormReader.GetForm(type, valueMax, isFixed);
         if (form is null || (isFixed && count != Count.One))
         {
             ReportFault(parameter, form is null ? fault : "is more than one value, and cannot be [Fixed64]");
             return null;
         }
 
-        return new Field(parameter.Name, number, SinceOf(parameter), count, form, max ?? 0, DefaultOf(parameter, form));
+        return new Field(
+            parameter.Name, number, ReadSinceLevel(parameter), count, form, max ?? 0, ReadDefault(parameter, form));
     }
 
     /// <summary>
     /// Returns the C# expression for the value of an absent field. Null if the field declares no default, or a zero or
     /// empty one.
     /// </summary>
-    private string? DefaultOf(IParameterSymbol parameter, ValueForm form)
+    private string? ReadDefault(IParameterSymbol parameter, ValueForm form)
     {
         if (!parameter.HasExplicitDefaultValue) return null;
         var value = parameter.ExplicitDefaultValue;
@@ -154,16 +157,16 @@ internal sealed class DeclarationReader
             : (Count.One, type);
     }
 
-    /// <summary>Whether a record has a field of the type <paramref name="wanted"/>, at any depth.</summary>
-    private static bool Contains(INamedTypeSymbol type, INamedTypeSymbol wanted, ISet<ISymbol> seen)
+    /// <summary>Whether a record has a field of the type <paramref name="target"/>, at any depth.</summary>
+    private static bool Contains(INamedTypeSymbol type, INamedTypeSymbol target, ISet<ISymbol> visited)
     {
         // The copy constructor of a record is not public.
         var constructors = type.InstanceConstructors.Where(each => each.DeclaredAccessibility == Accessibility.Public);
         foreach (var parameter in constructors.SelectMany(each => each.Parameters))
         {
             if (Unwrap(parameter.Type).Type is not INamedTypeSymbol { IsRecord: true } inner) continue;
-            if (SymbolEqualityComparer.Default.Equals(wanted, inner)) return true;
-            if (seen.Add(inner) && Contains(inner, wanted, seen)) return true;
+            if (SymbolEqualityComparer.Default.Equals(target, inner)) return true;
+            if (visited.Add(inner) && Contains(inner, target, visited)) return true;
         }
 
         return false;
@@ -177,10 +180,10 @@ internal sealed class DeclarationReader
         return false;
     }
 
-    private static int SinceOf(ISymbol symbol) =>
-        AttributesOf(symbol, "SinceAttribute").FirstOrDefault() is { } since ? (int)ValueOf(since) : 1;
+    private static int ReadSinceLevel(ISymbol symbol) =>
+        AttributesOf(symbol, "SinceAttribute").FirstOrDefault() is { } since ? (int)FirstArgumentOf(since) : 1;
 
-    private static long ValueOf(AttributeData attribute) =>
+    private static long FirstArgumentOf(AttributeData attribute) =>
         Convert.ToInt64(attribute.ConstructorArguments.FirstOrDefault().Value, Culture);
 
     private static IEnumerable<AttributeData> AttributesOf(ISymbol symbol, string name) =>

@@ -9,11 +9,11 @@ namespace Ocf.Generator;
 /// <param name="Name">The full name of the declared type.</param>
 /// <param name="Tag">The number that identifies the type on the wire, or null if it has none.</param>
 /// <param name="Source">The generated code, or an empty string if the declaration could not be read.</param>
-/// <param name="Place">
+/// <param name="Location">
 /// The type's source location, as a fault without a message. It is used to report a duplicate tag.
 /// </param>
 /// <param name="Faults">The build errors found in the declaration.</param>
-internal sealed record Generated(string Name, int? Tag, string Source, Fault Place, IReadOnlyList<Fault> Faults)
+internal sealed record Generated(string Name, int? Tag, string Source, Fault Location, IReadOnlyList<Fault> Faults)
 {
     public static Generated From(INamedTypeSymbol type)
     {
@@ -21,7 +21,7 @@ internal sealed record Generated(string Name, int? Tag, string Source, Fault Pla
         return new Generated(
             type.ToDisplayString(),
             declaration?.Tag,
-            declaration is null ? "" : TypeSource.Of(declaration),
+            declaration is null ? "" : TypeSource.Generate(declaration),
             Fault.At(type, text: ""),
             faults);
     }
@@ -29,7 +29,7 @@ internal sealed record Generated(string Name, int? Tag, string Source, Fault Pla
     public bool Equals(Generated? other) =>
         other is not null
         && (Name, Tag, Source) == (other.Name, other.Tag, other.Source)
-        && Place == other.Place
+        && Location == other.Location
         && Faults.SequenceEqual(other.Faults);
 
     public override int GetHashCode() => Source.GetHashCode();

@@ -10,9 +10,10 @@ internal static class OverloadSource
     {
         foreach (var level in type.ReleasedAt)
         {
-            var released = type.Fields.Where(field => field.Since <= level).ToList();
-            var parameters = released.Select(field => $"{TypeOf(field)} {field.Name}").ToList();
-            var arguments = type.Fields.Select(field => field.Since <= level ? field.Name : AbsenceOf(field));
+            var releasedFields = type.Fields.Where(field => field.Since <= level).ToList();
+            var parameters = releasedFields.Select(field => $"{GetTypeName(field)} {field.Name}").ToList();
+            var arguments =
+                type.Fields.Select(field => field.Since <= level ? field.Name : GetDefaultExpression(field));
             code.Line();
             code.Line($"/// <summary>With the fields of protocol level {level}.</summary>");
             code.Line($"public {type.Name}({string.Join(", ", parameters)})");
@@ -20,12 +21,12 @@ internal static class OverloadSource
             code.Line("{").Line("}");
 
             code.Line().Line($"public void Deconstruct(out {string.Join(", out ", parameters)})").Line("{");
-            foreach (var field in released) code.Line($"{field.Name} = this.{field.Name};");
+            foreach (var field in releasedFields) code.Line($"{field.Name} = this.{field.Name};");
             code.Line("}");
         }
     }
 
-    private static string TypeOf(Field field) => field.Count switch
+    private static string GetTypeName(Field field) => field.Cardinality switch
     {
         Count.List => $"global::System.Collections.Generic.IReadOnlyList<{field.Form.Type}>",
         Count.Optional => field.Form.Type + "?",
@@ -33,10 +34,10 @@ internal static class OverloadSource
     };
 
     /// <summary>Returns the expression that an old constructor passes for a field that was added later.</summary>
-    private static string AbsenceOf(Field field) => field switch
+    private static string GetDefaultExpression(Field field) => field switch
     {
-        { Count: Count.List } => "[]",
-        { Count: Count.One, Form.Type: "string" } => "\"\"",
+        { Cardinality: Count.List } => "[]",
+        { Cardinality: Count.One, Form.Type: "string" } => "\"\"",
         _ => field.Default ?? "default",
     };
 }

@@ -11,29 +11,29 @@ internal static class RetiredTags
     /// Returns the tags of the assembly's <c>[Retired(family, number)]</c> attributes, separated by spaces. A string
     /// compares by value, so the compiler can cache the result.
     /// </summary>
-    public static string Of(Compilation compilation) => string.Join(
+    public static string ReadFromAssembly(Compilation compilation) => string.Join(
         " ",
         from attribute in compilation.Assembly.GetAttributes()
         where attribute.AttributeClass?.ToDisplayString() == KernelNames.Namespace + ".RetiredAttribute"
         where attribute.ConstructorArguments is [{ Value: int }, { Value: int }]
-        let numbers = attribute.ConstructorArguments.Select(each => each.Value).OfType<int>().ToList()
-        select numbers[0] * KernelNames.FamilySize + numbers[1]);
+        let familyAndNumber = attribute.ConstructorArguments.Select(each => each.Value).OfType<int>().ToList()
+        select familyAndNumber[0] * KernelNames.FamilySize + familyAndNumber[1]);
 
     /// <summary>Returns a build error for each type whose tag is retired, or is used by an earlier type.</summary>
-    public static IEnumerable<Fault> Check(IEnumerable<Generated> types, string retired)
+    public static IEnumerable<Fault> FindDuplicates(IEnumerable<Generated> types, string retired)
     {
-        var taken = retired.Split([' '], StringSplitOptions.RemoveEmptyEntries)
+        var ownersByTag = retired.Split([' '], StringSplitOptions.RemoveEmptyEntries)
             .ToDictionary(int.Parse, _ => "a type that is gone");
         foreach (var type in types)
         {
             if (type.Tag is not { } tag) continue;
-            if (!taken.TryGetValue(tag, out var owner))
+            if (!ownersByTag.TryGetValue(tag, out var owner))
             {
-                taken.Add(tag, type.Name);
+                ownersByTag.Add(tag, type.Name);
                 continue;
             }
 
-            yield return type.Place with
+            yield return type.Location with
             {
                 Text = $"{type.Name} has the number {tag / KernelNames.FamilySize}.{tag % KernelNames.FamilySize} "
                     + $"of {owner}; take the next one that is free",

@@ -4,9 +4,9 @@ namespace Ocf.Generator;
 /// The wire encoding of one C# type: its type in Protocol Buffers, and the code that writes and reads it.
 /// </summary>
 /// <param name="Type">The C# type, with its namespace.</param>
-/// <param name="Proto">The type in <c>ocf.proto</c>.</param>
-/// <param name="Read">The expression that reads a value.</param>
-internal abstract record ValueForm(string Type, string Proto, string Read)
+/// <param name="ProtoType">The type in <c>ocf.proto</c>.</param>
+/// <param name="ReadExpression">The expression that reads a value.</param>
+internal abstract record ValueForm(string Type, string ProtoType, string ReadExpression)
 {
     // The wire types of Protocol Buffers.
     protected const int VarintWireType = 0;
@@ -28,24 +28,27 @@ internal abstract record ValueForm(string Type, string Proto, string Read)
     /// <summary>
     /// Returns the expression for the field's value, given a local that is null if the field was absent.
     /// </summary>
-    public virtual string Complete(string local) => local;
+    public virtual string GetValueExpression(string local) => local;
 
     /// <summary>Whether the field is required, so that decoding fails without it.</summary>
     public virtual bool IsRequired => false;
 }
 
 /// <summary>A value that is one unsigned number on the wire.</summary>
-/// <param name="Bits">The format of the expression that converts a value, <c>{0}</c>, to that number.</param>
-internal sealed record NumberForm(string Type, string Proto, string Read, string Bits) : ValueForm(Type, Proto, Read)
+/// <param name="ToUnsignedFormat">
+/// The format of the expression that converts a value, <c>{0}</c>, to that number.
+/// </param>
+internal sealed record NumberForm(string Type, string ProtoType, string ReadExpression, string ToUnsignedFormat)
+    : ValueForm(Type, ProtoType, ReadExpression)
 {
     public override int WireType => VarintWireType;
 
-    public string BitsOf(string value) => string.Format(Bits, value);
+    public string GetUnsignedExpression(string value) => string.Format(ToUnsignedFormat, value);
 
-    public override string Write(string key, string value) => $"writer.UInt({key}, {BitsOf(value)});";
+    public override string Write(string key, string value) => $"writer.UInt({key}, {GetUnsignedExpression(value)});";
 
     public override string WriteAlways(string key, string value) =>
-        $"writer.UInt({key}); writer.UInt({BitsOf(value)});";
+        $"writer.UInt({key}); writer.UInt({GetUnsignedExpression(value)});";
 }
 
 /// <summary>A <c>ulong</c> that always occupies eight bytes.</summary>
@@ -77,7 +80,7 @@ internal sealed record PayloadForm(long Max) : ValueForm(KernelNames.Payload, "b
 }
 
 /// <summary>Another declared type, as a message within this one.</summary>
-internal sealed record PartForm(string Type, string Proto) : ValueForm(Type, Proto, $"reader.Part<{Type}>()")
+internal sealed record PartForm(string Type, string ProtoType) : ValueForm(Type, ProtoType, $"reader.Part<{Type}>()")
 {
     public override bool StartsAsNull => true;
 
@@ -87,7 +90,7 @@ internal sealed record PartForm(string Type, string Proto) : ValueForm(Type, Pro
     public override string WriteAlways(string key, string value) =>
         $"{{ var part = writer.Begin({key}); {value}.Encode(writer); writer.EndAlways(part); }}";
 
-    public override string Complete(string local) => $"{local} ?? reader.EmptyPart<{Type}>()";
+    public override string GetValueExpression(string local) => $"{local} ?? reader.EmptyPart<{Type}>()";
 }
 
 /// <summary>A message of any type, encoded as bytes: its number followed by its fields.</summary>

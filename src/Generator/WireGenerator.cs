@@ -15,7 +15,7 @@ public sealed class WireGenerator : IIncrementalGenerator
         var types = context.SyntaxProvider.ForAttributeWithMetadataName(
             KernelNames.Wire,
             (node, _) => node is TypeDeclarationSyntax,
-            (found, _) => Generated.From((INamedTypeSymbol)found.TargetSymbol));
+            (attributeContext, _) => Generated.From((INamedTypeSymbol)attributeContext.TargetSymbol));
         context.RegisterSourceOutput(types, (output, type) =>
         {
             foreach (var fault in type.Faults) output.ReportDiagnostic(fault.ToDiagnostic());
@@ -23,11 +23,11 @@ public sealed class WireGenerator : IIncrementalGenerator
         });
 
         // Duplicate tags can be found only by looking at all types together.
-        var retired = context.CompilationProvider.Select((compilation, _) => RetiredTags.Of(compilation));
-        context.RegisterSourceOutput(types.Collect().Combine(retired), (output, all) =>
+        var retired = context.CompilationProvider.Select((compilation, _) => RetiredTags.ReadFromAssembly(compilation));
+        context.RegisterSourceOutput(types.Collect().Combine(retired), (output, input) =>
         {
-            var (allTypes, retiredTags) = all;
-            foreach (var fault in RetiredTags.Check(allTypes, retiredTags))
+            var (allTypes, retiredTags) = input;
+            foreach (var fault in RetiredTags.FindDuplicates(allTypes, retiredTags))
                 output.ReportDiagnostic(fault.ToDiagnostic());
         });
     }

@@ -10,19 +10,19 @@ namespace Ocf.Grpc;
 internal sealed class CallLimits(ClientAccess right)
 {
     // Limits for one gRPC connection.
-    private const int Requests = 64, Streams = 64, Holds = 512;
+    private const int MaxRequests = 64, MaxStreams = 64, MaxHolds = 512;
 
     // Limits for all connections with the same access right together.
-    private const int RequestsOfRight = 96, StreamsOfRight = 256;
+    private const int MaxRequestsPerRight = 96, MaxStreamsPerRight = 256;
 
-    private static readonly Dictionary<ClientAccess, (SemaphoreSlim Requests, SemaphoreSlim Streams)> Shared =
+    private static readonly Dictionary<ClientAccess, (SemaphoreSlim Requests, SemaphoreSlim Streams)> LimitsByRight =
         Enum.GetValues<ClientAccess>().ToDictionary(
-            each => each, _ => (new SemaphoreSlim(RequestsOfRight), new SemaphoreSlim(StreamsOfRight)));
+            each => each, _ => (new SemaphoreSlim(MaxRequestsPerRight), new SemaphoreSlim(MaxStreamsPerRight)));
 
-    private readonly SemaphoreSlim _pings = new(Requests);
-    private readonly SemaphoreSlim _requests = new(Requests);
-    private readonly SemaphoreSlim _streams = new(Streams);
-    private readonly SemaphoreSlim _holds = new(Holds);
+    private readonly SemaphoreSlim _pings = new(MaxRequests);
+    private readonly SemaphoreSlim _requests = new(MaxRequests);
+    private readonly SemaphoreSlim _streams = new(MaxStreams);
+    private readonly SemaphoreSlim _holds = new(MaxHolds);
 
     /// <summary>
     /// Runs a call within the limits. At a limit a request waits for its turn, but a stream or hold is refused, because
@@ -33,33 +33,33 @@ internal sealed class CallLimits(ClientAccess right)
         SemaphoreSlim[] limits = kind switch
         {
             CallKind.Ping => [_pings],
-            CallKind.Stream => [_streams, Shared[right].Streams],
+            CallKind.Stream => [_streams, LimitsByRight[right].Streams],
             CallKind.Hold => [_holds],
-            _ => [_requests, Shared[right].Requests],
+            _ => [_requests, LimitsByRight[right].Requests],
         };
-        var taken = 0;
+        var acquiredCount = 0;
         try
         {
-            var waitMilliseconds = Lasts(kind) ? 0 : Timeout.Infinite;
+            var waitMilliseconds = IsLongLived(kind) ? 0 : Timeout.Infinite;
             foreach (var semaphore in limits)
             {
                 if (!await semaphore.WaitAsync(waitMilliseconds, stop))
-                    throw Statuses.Of(StatusCode.ResourceExhausted, WhyFull(kind));
-                taken++;
+                    throw Statuses.ToRpcException(StatusCode.ResourceExhausted, DescribeLimit(kind));
+                acquiredCount++;
             }
 
             return await call();
         }
         finally
         {
-            foreach (var limit in limits[..taken]) limit.Release();
+            foreach (var limit in limits[..acquiredCount]) limit.Release();
         }
     }
 
-    public static bool Lasts(CallKind kind) => kind is CallKind.Stream or CallKind.Hold;
+    public static bool IsLongLived(CallKind kind) => kind is CallKind.Stream or CallKind.Hold;
 
-    private static string WhyFull(CallKind kind) => kind == CallKind.Hold
-        ? $"a connection has or awaits at most {Holds} holds; release some, or open another connection"
-        : $"a connection has at most {Streams} watches, subscriptions and jobs, and the clients of one right "
-            + $"{StreamsOfRight}; end some, or watch a common prefix";
+    private static string DescribeLimit(CallKind kind) => kind == CallKind.Hold
+        ? $"a connection has or awaits at most {MaxHolds} holds; release some, or open another connection"
+        : $"a connection has at most {MaxStreams} watches, subscriptions and jobs, and the clients of one right "
+            + $"{MaxStreamsPerRight}; end some, or watch a common prefix";
 }

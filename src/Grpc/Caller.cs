@@ -14,15 +14,15 @@ internal sealed class Caller
     private readonly RemoteClient? _remote;
     private readonly CallLimits _limits;
     private readonly List<ITransport> _transports = [];
-    private bool _isDead;
+    private bool _isAborted;
 
-    /// <param name="node">The options for connecting to the node.</param>
+    /// <param name="options">The options for connecting to the node.</param>
     /// <param name="remote">The TCP client, or null for a client of the Unix socket.</param>
-    public Caller(ClusterOptions node, RemoteClient? remote)
+    public Caller(ClusterOptions options, RemoteClient? remote)
     {
         _remote = remote;
         _limits = new CallLimits(remote?.Access ?? ClientAccess.Administer);
-        Cluster = new Cluster(node) { Dial = DialAsync };
+        Cluster = new Cluster(options) { Dial = DialAsync };
     }
 
     public Cluster Cluster { get; }
@@ -38,10 +38,10 @@ internal sealed class Caller
     /// Throws if the client lacks the right. The node checks it too, but the node's refusal cannot name the
     /// certificate.
     /// </summary>
-    public void Demand(ClientAccess right)
+    public void RequireAccess(ClientAccess right)
     {
         if (_remote?.Access < right)
-            throw Statuses.Of(
+            throw Statuses.ToRpcException(
                 StatusCode.PermissionDenied,
                 $"this needs the right '{RemoteClient.NameOf(right)}', and the certificate is of {_remote}");
     }
@@ -49,27 +49,29 @@ internal sealed class Caller
     /// <summary>
     /// Runs a call within the connection's limits and the request timeout, and maps its exceptions to gRPC statuses.
     /// </summary>
-    public async Task<T> ServeAsync<T>(CallKind kind, Func<CancellationToken, Task<T>> serve, CancellationToken ending)
+    public async Task<T> ServeAsync<T>(
+        CallKind kind, Func<CancellationToken, Task<T>> serve, CancellationToken callCancellation)
     {
-        if (kind is CallKind.Change or CallKind.Hold) Demand(ClientAccess.Use);
+        if (kind is CallKind.Change or CallKind.Hold) RequireAccess(ClientAccess.Use);
         var timeout = Cluster.Options.RequestTimeout;
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ending);
-        if (!CallLimits.Lasts(kind)) limit.CancelAfter(timeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(callCancellation);
+        if (!CallLimits.IsLongLived(kind)) deadline.CancelAfter(timeout);
         try
         {
-            return await _limits.RunAsync(kind, () => serve(limit.Token), limit.Token);
+            return await _limits.RunAsync(kind, () => serve(deadline.Token), deadline.Token);
         }
-        catch (Exception) when (ending.IsCancellationRequested)
+        catch (Exception) when (callCancellation.IsCancellationRequested)
         {
-            throw Statuses.Of(StatusCode.Cancelled, "the client has ended the call");
+            throw Statuses.ToRpcException(StatusCode.Cancelled, "the client has ended the call");
         }
-        catch (OperationCanceledException) when (limit.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
-            var why = $"no node with quorum has answered in {timeout.TotalSeconds} s; see 'ocf status'";
+            var message = $"no node with quorum has answered in {timeout.TotalSeconds} s; see 'ocf status'";
             // A read that timed out has changed nothing, whereas a write may still take effect.
-            throw kind == CallKind.Read ? Statuses.Unchanged(why) : Statuses.Of(StatusCode.DeadlineExceeded, why);
+            throw kind == CallKind.Read ? Statuses.UnavailableWithoutChange(message) : Statuses.ToRpcException(
+                StatusCode.DeadlineExceeded, message);
         }
-        catch (Exception fault) when (Statuses.Of(fault) is { } status)
+        catch (Exception fault) when (Statuses.ToRpcException(fault) is { } status)
         {
             throw status;
         }
@@ -83,7 +85,7 @@ internal sealed class Caller
     {
         lock (_transports)
         {
-            _isDead = true;
+            _isAborted = true;
             _transports.ForEach(Break);
             _transports.Clear();
         }
@@ -108,7 +110,7 @@ internal sealed class Caller
         lock (_transports)
         {
             _transports.RemoveAll(each => each.Descriptor is { IsClosed: true });
-            if (_isDead) Break(transport);
+            if (_isAborted) Break(transport);
             else _transports.Add(transport);
         }
 

@@ -19,9 +19,9 @@ internal sealed partial class ClientCertificates
     public ClientCertificates(string folder)
     {
         Folder = folder;
-        Read(folder, () =>
+        ReadOrRecordProblem(folder, () =>
         {
-            foreach (var path in List(folder)) Read(path, () => AddClass(path));
+            foreach (var path in ListVisibleEntries(folder)) ReadOrRecordProblem(path, () => AddAccessFolder(path));
         });
     }
 
@@ -30,7 +30,7 @@ internal sealed partial class ClientCertificates
     public List<string> Problems { get; } = [];
 
     /// <summary>Returns an error message if the certificate is outside its validity period, or else null.</summary>
-    public static string? WhyInvalid(X509Certificate2 certificate)
+    public static string? GetValidityError(X509Certificate2 certificate)
     {
         var from = certificate.NotBefore.ToUniversalTime();
         var until = certificate.NotAfter.ToUniversalTime();
@@ -46,35 +46,37 @@ internal sealed partial class ClientCertificates
     {
         refusal = "it has no certificate";
         if (certificate is null) return null;
-        var fingerprint = FingerprintOf(certificate.RawDataMemory.Span);
+        var fingerprint = ComputeFingerprint(certificate.RawDataMemory.Span);
         refusal = $"{Folder} grants nothing to the certificate with the SHA-256 {fingerprint}";
         if (_byFingerprint.GetValueOrDefault(fingerprint) is not { } client) return null;
-        refusal = WhyInvalid(certificate) is { } why ? $"{client.Name}: {why}" : "";
+        refusal = GetValidityError(certificate) is { } why ? $"{client.Name}: {why}" : "";
         return refusal == "" ? client : null;
     }
 
-    private static string FingerprintOf(ReadOnlySpan<byte> encoded) => Convert.ToHexString(SHA256.HashData(encoded));
+    private static string ComputeFingerprint(ReadOnlySpan<byte> encoded) =>
+        Convert.ToHexString(SHA256.HashData(encoded));
 
     /// <summary>Lists a folder without its hidden files, which come from editors and from copies in progress.</summary>
-    private static IEnumerable<string> List(string folder) =>
+    private static IEnumerable<string> ListVisibleEntries(string folder) =>
         Directory.GetFileSystemEntries(folder) is { Length: <= MaxFiles } paths
             ? paths.Where(path => !Path.GetFileName(path).StartsWith('.')).Order(StringComparer.Ordinal)
             : throw new IOException($"it has more than {MaxFiles} files");
 
     /// <summary>Adds the certificates of one subfolder, whose name is the access right that they grant.</summary>
-    private void AddClass(string folder)
+    private void AddAccessFolder(string folder)
     {
         var folderName = Path.GetFileName(folder);
         var matchingRights =
             Array.FindAll(Enum.GetValues<ClientAccess>(), each => RemoteClient.NameOf(each) == folderName);
         if (matchingRights is not [var access])
             throw new IOException("certificates belong in the folders read, use and administer");
-        foreach (var path in List(folder)) Read(path, () => Add(path, access));
+        foreach (var path in ListVisibleEntries(folder))
+            ReadOrRecordProblem(path, () => AddCertificateFile(path, access));
     }
 
-    private void Add(string file, ClientAccess access)
+    private void AddCertificateFile(string file, ClientAccess access)
     {
-        if (!FileName().IsMatch(Path.GetFileName(file)))
+        if (!FileNamePattern().IsMatch(Path.GetFileName(file)))
             throw new IOException("name it NAME.crt, with at most 20 letters, digits, '.', '_' or '-' in NAME");
         var target = File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true)?.FullName ?? file;
         // Check the length first: a named pipe has none, and opening it would block all later revocations.
@@ -84,7 +86,7 @@ internal sealed partial class ClientCertificates
             && !PemEncoding.TryFind(text.AsSpan(pem.Location.End), out _);
         if (!hasOneCertificate)
             throw new IOException("it must hold one PEM certificate, without its chain or key");
-        var fingerprint = FingerprintOf(Convert.FromBase64String(text[pem.Base64Data]));
+        var fingerprint = ComputeFingerprint(Convert.FromBase64String(text[pem.Base64Data]));
         var client = new RemoteClient(Path.GetFileNameWithoutExtension(file), access);
         if (_byFingerprint.TryAdd(fingerprint, client)) return;
 
@@ -96,7 +98,7 @@ internal sealed partial class ClientCertificates
     /// <summary>
     /// Runs <paramref name="read"/> unless the path is world-writable, and adds any failure to <see cref="Problems"/>.
     /// </summary>
-    private void Read(string path, Action read)
+    private void ReadOrRecordProblem(string path, Action read)
     {
         try
         {
@@ -114,5 +116,5 @@ internal sealed partial class ClientCertificates
     /// Matches a valid file name. The name has at most 20 characters, because the audit trail has no room for more.
     /// </summary>
     [GeneratedRegex(@"^[A-Za-z0-9._-]{1,20}\.crt\z")]
-    private static partial Regex FileName();
+    private static partial Regex FileNamePattern();
 }

@@ -22,13 +22,13 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// The number of answers buffered for each call. A client that does not read them blocks only the calls of its own
     /// connection.
     /// </summary>
-    private const int MaxWaiting = 16;
+    private const int MaxBufferedAnswers = 16;
 
-    private readonly ConcurrentDictionary<ulong, Channel<ClientTold>> _calls = new();
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly ConcurrentDictionary<ulong, Channel<ClientTold>> _answersByCall = new();
+    private readonly SemaphoreSlim _sendLock = new(1);
     private readonly Caller _caller = new(options, remote);
     private Connection? _node;
-    private ulong _last;
+    private ulong _lastCallNumber;
 
     /// <summary>
     /// Runs <paramref name="serve"/>, the rest of Kestrel's pipeline, until the connection ends. A client that sends
@@ -38,7 +38,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     {
         client.Features.Set(this);
         client.Features.Set(_caller);
-        client.Features.Set(new CurrentReads(this, options.RequestTimeout));
+        client.Features.Set(new ReadBarrier(this, options.RequestTimeout));
         client.Transport = new WatchedTransport(client.Transport, timeout, Abort);
         // Watches and locks never end by themselves, so a stopping gateway aborts calls instead of waiting.
         await using var stopping = client.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>()
@@ -68,28 +68,28 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// <summary>
     /// Sends a request to the node and yields its answers. Cancels the call if the reader stops before the last one.
     /// </summary>
-    public async IAsyncEnumerable<ClientTold> AskAsync(
-        ClientRequest request, [EnumeratorCancellation] CancellationToken ending)
+    public async IAsyncEnumerable<ClientTold> ForwardRequestAsync(
+        ClientRequest request, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        _caller.Demand(request.Needs);
-        var answers = System.Threading.Channels.Channel.CreateBounded<ClientTold>(MaxWaiting);
-        var call = await OpenAsync(DefaultTimeouts.Apply(request, options), answers, ending);
-        var isOver = false;
+        _caller.RequireAccess(request.Needs);
+        var answers = System.Threading.Channels.Channel.CreateBounded<ClientTold>(MaxBufferedAnswers);
+        var callNumber = await StartCallAsync(DefaultTimeouts.Apply(request, options), answers, cancellation);
+        var hasLastAnswer = false;
         try
         {
-            while (!isOver)
+            while (!hasLastAnswer)
             {
-                var response = await answers.Reader.ReadAsync(ending);
-                isOver = response.IsLast;
+                var response = await answers.Reader.ReadAsync(cancellation);
+                hasLastAnswer = response.IsLast;
                 yield return response;
             }
         }
         finally
         {
-            _calls.TryRemove(call, out _);
+            _answersByCall.TryRemove(callNumber, out _);
             // Answers that are still in flight have no reader any more.
             answers.Writer.TryComplete();
-            if (!isOver) await CancelAsync(call);
+            if (!hasLastAnswer) await CancelAsync(callNumber);
         }
     }
 
@@ -97,25 +97,25 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// Sends a request to the node, and returns its call number. Sends are serialised, because the node requires calls
     /// in the order of their numbers.
     /// </summary>
-    private async Task<ulong> OpenAsync(
-        ClientRequest request, Channel<ClientTold> answers, CancellationToken ending)
+    private async Task<ulong> StartCallAsync(
+        ClientRequest request, Channel<ClientTold> answers, CancellationToken cancellation)
     {
-        await _turn.WaitAsync(ending);
+        await _sendLock.WaitAsync(cancellation);
         try
         {
             if (_node is null)
             {
                 var path = options.Socket ?? NodeSocket.Find();
                 _node = await (remote is null
-                    ? Connection.OpenAsync(path, ending)
-                    : Connection.OpenAsync(remote.DialAsync, path, ending));
+                    ? Connection.OpenAsync(path, cancellation)
+                    : Connection.OpenAsync(remote.DialAsync, path, cancellation));
                 _ = ReceiveAsync(_node);
             }
 
-            _last++;
-            _calls[_last] = answers;
-            await _node.AskAsync(request, cancellation: default, _last);
-            return _last;
+            _lastCallNumber++;
+            _answersByCall[_lastCallNumber] = answers;
+            await _node.SendAsync(request, cancellation: default, _lastCallNumber);
+            return _lastCallNumber;
         }
         catch (Exception fault) when (fault is NodeUnavailableException or ObjectDisposedException)
         {
@@ -127,16 +127,16 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         }
         finally
         {
-            _turn.Release();
+            _sendLock.Release();
         }
     }
 
-    private async Task CancelAsync(ulong call)
+    private async Task CancelAsync(ulong callNumber)
     {
-        await _turn.WaitAsync();
+        await _sendLock.WaitAsync();
         try
         {
-            if (_node is not null) await _node.AskAsync(request: null, cancellation: default, call);
+            if (_node is not null) await _node.SendAsync(request: null, cancellation: default, callNumber);
         }
         catch (ObjectDisposedException)
         {
@@ -144,7 +144,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         }
         finally
         {
-            _turn.Release();
+            _sendLock.Release();
         }
     }
 
@@ -155,7 +155,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     {
         while (await node.ReadAnyAsync(client.ConnectionClosed) is { } response)
         {
-            if (!_calls.TryGetValue(response.Call, out var answers)) continue;
+            if (!_answersByCall.TryGetValue(response.Call, out var answers)) continue;
             var isCallOpen = await answers.Writer.WaitToWriteAsync(client.ConnectionClosed);
             if (isCallOpen) answers.Writer.TryWrite(response);
         }

@@ -2,7 +2,7 @@ using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Ocf.Client;
 using Ocf.Grpc.V1;
-using static Ocf.Grpc.Fields;
+using static Ocf.Grpc.ProtoConverter;
 using Entry = Ocf.Grpc.V1.Entry;
 using Hold = Ocf.Grpc.V1.Hold;
 using LockMode = Ocf.Locks.LockMode;
@@ -28,25 +28,28 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Read, async (cluster, stop) =>
         {
             var entry = await cluster.State.GetAsync(Required(request.Key, "key"), stop)
-                ?? throw Statuses.Of(StatusCode.NotFound, $"there is no entry '{request.Key}'");
-            return EntryOf(entry);
+                ?? throw Statuses.ToRpcException(StatusCode.NotFound, $"there is no entry '{request.Key}'");
+            return ToProtoEntry(entry);
         });
 
     public override Task List(ListRequest request, IServerStreamWriter<Entry> stream, ServerCallContext context) =>
         ServeAsync(context, CallKind.Read, async (cluster, stop) =>
         {
             foreach (var entry in await cluster.State.ListAsync(request.Prefix, stop))
-                await stream.WriteAsync(EntryOf(entry), stop);
+                await stream.WriteAsync(ToProtoEntry(entry), stop);
         });
 
     public override Task<ChangeResponse> Change(V1.ChangeRequest request, ServerCallContext context) =>
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
         {
             TimeSpan? timeToLive =
-                request.HasTtlSeconds ? Seconds(request.TtlSeconds, "ttl_seconds", least: 0.001, MaxTimeToLive) : null;
-            var writes = request.Writes.Select(WriteOf).ToList();
+                request.HasTtlSeconds
+                    ? ParseSeconds(request.TtlSeconds, "ttl_seconds", minSeconds: 0.001, MaxTimeToLive)
+                    : null;
+            var writes = request.Writes.Select(ToStateWrite).ToList();
             var revision = await cluster.State.TryWriteAsync(request.Expected, writes, timeToLive, stop)
-                ?? throw Statuses.Of(StatusCode.FailedPrecondition, "an entry is not as expected; read it again");
+                ?? throw Statuses.ToRpcException(
+                    StatusCode.FailedPrecondition, "an entry is not as expected; read it again");
             return new ChangeResponse { Revision = revision };
         });
 
@@ -64,60 +67,61 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             await cluster.State.GetAsync(request.Prefix, stop);
             var updates = cluster.State.WatchAsync(request.Prefix, request.AfterRevision, request.Resynchronize, stop);
             await foreach (var update in updates)
-                foreach (var part in PartsOf(update))
+                foreach (var part in ToProtoUpdates(update))
                     await stream.WriteAsync(part, stop);
         });
 
     public override Task Lock(LockRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
-        HoldAsync(context, stream, async (cluster, stop) =>
+        ServeHoldAsync(context, stream, async (cluster, stop) =>
         {
             var name = Required(request.Name, "name");
             var mode = request.Shared ? LockMode.ProtectedRead : LockMode.Exclusive;
-            var options = new LockOptions { Program = CallerOf(context).Name };
-            var timeout = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true);
+            var options = new LockOptions { Program = GetCaller(context).Name };
+            var timeout = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: true);
             var hold = timeout is { } wait
-                ? await cluster.Locks.TryAcquireAsync(name, mode, wait, options, stop) ?? throw NotGranted(name)
+                ? await cluster.Locks.TryAcquireAsync(name, mode, wait, options, stop) ?? throw NotGrantedError(name)
                 : await cluster.Locks.AcquireAsync(name, mode, options, stop);
             return new Grant(hold, hold.Token, hold.Lost);
         });
 
     public override Task AcquirePermit(
         AcquirePermitRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
-        HoldAsync(context, stream, async (cluster, stop) =>
+        ServeHoldAsync(context, stream, async (cluster, stop) =>
         {
-            var semaphore = cluster.Locks.Semaphore(Required(request.Name, "name"), Count(request.Limit, "limit"));
-            var timeout = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true);
-            if (timeout is not { } wait) return GrantOf(await semaphore.AcquireAsync(stop));
-            var permit = await semaphore.TryAcquireAsync(wait, stop) ?? throw NotGranted(request.Name);
-            return GrantOf(permit);
+            var semaphore = cluster.Locks.Semaphore(Required(request.Name, "name"), ParseCount(request.Limit, "limit"));
+            var timeout = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: true);
+            if (timeout is not { } wait) return ToGrant(await semaphore.AcquireAsync(stop));
+            var permit = await semaphore.TryAcquireAsync(wait, stop) ?? throw NotGrantedError(request.Name);
+            return ToGrant(permit);
         });
 
     public override Task Lead(LeadRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
-        HoldAsync(context, stream, async (cluster, stop) =>
+        ServeHoldAsync(context, stream, async (cluster, stop) =>
         {
             var name = Required(request.Name, "name");
-            var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
-            var lead = await WithinAsync(wait, limit => cluster.LeadAsync(name, request.Text, limit), stop);
-            return GrantOf(lead ?? throw NotGranted(name));
+            var wait = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: false);
+            var lead =
+                await RunWithTimeoutAsync(wait, deadline => cluster.LeadAsync(name, request.Text, deadline), stop);
+            return ToGrant(lead ?? throw NotGrantedError(name));
         });
 
     public override Task HoldKey(HoldKeyRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
-        HoldAsync(context, stream, async (cluster, stop) =>
+        ServeHoldAsync(context, stream, async (cluster, stop) =>
         {
             try
             {
-                return GrantOf(await cluster.State.HoldAsync(Required(request.Key, "key"), request.Text, stop));
+                return ToGrant(await cluster.State.HoldAsync(Required(request.Key, "key"), request.Text, stop));
             }
             catch (RequestRefusedException refused)
             {
                 // Report the refusal as AlreadyExists only if a read confirms that the key exists.
                 if (refused.IsForbidden || await cluster.State.GetAsync(request.Key, stop) is null) throw;
-                throw Statuses.Of(StatusCode.AlreadyExists, refused.Message);
+                throw Statuses.ToRpcException(StatusCode.AlreadyExists, refused.Message);
             }
         });
 
     public override Task<Empty> Release(ReleaseRequest request, ServerCallContext context) =>
-        ServeAsync(context, CallKind.Change, (_, stop) => CallerOf(context).Holds.ReleaseAsync(request.Id, stop));
+        ServeAsync(context, CallKind.Change, (_, stop) => GetCaller(context).Holds.ReleaseAsync(request.Id, stop));
 
     public override Task<Receipt> Publish(PublishRequest request, ServerCallContext context) =>
         ServeAsync(context, CallKind.Change, async (cluster, stop) =>
@@ -125,7 +129,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             var topic = cluster.Topic(Required(request.Topic, "topic"));
             var newEvent = new NewEvent(request.Text)
             {
-                Subject = request.Subject, Priority = RankOf(request.Priority), Publisher = CallerOf(context).Name,
+                Subject = request.Subject, Priority = ToNodePriority(request.Priority),
+                Publisher = GetCaller(context).Name,
             };
             if (request.HasData) newEvent = newEvent with { Bytes = request.Data.Memory };
             return new Receipt { Number = await topic.PublishAsync(newEvent, stop) };
@@ -137,12 +142,13 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var topic = await cluster.Topic(Required(request.Topic, "topic")).OpenAsync(stop);
             // Opening the cursor returns the number of the event after which the subscription starts.
-            var after = await topic.UseWithRetryAsync(
+            var after = await topic.ExecuteWithRetryAsync(
                 Events.TopicAct.Open, request.Cursor, request.HasAfterNumber ? request.AfterNumber : null, stop);
-            var reading = await topic.BeginAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
+            var reading =
+                await topic.SubscribeAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
             await stream.WriteAsync(new SubscribeResponse { BeginsAfter = after }, stop);
             await foreach (var next in reading.Events.WithCancellation(stop))
-                await stream.WriteAsync(new SubscribeResponse { Event = EventOf(next) }, stop);
+                await stream.WriteAsync(new SubscribeResponse { Event = ToProtoEvent(next) }, stop);
         });
 
     public override Task<Empty> Acknowledge(AcknowledgeRequest request, ServerCallContext context) =>
@@ -151,7 +157,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             var topic = cluster.Topic(Required(request.Topic, "topic"));
             var cursor = Required(request.Cursor, "cursor");
             var number = Required(request.Number, "number");
-            await topic.UseWithRetryAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
+            await topic.ExecuteWithRetryAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
         });
 
     public override Task<Receipt> Enqueue(EnqueueRequest request, ServerCallContext context) =>
@@ -162,39 +168,41 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var message = request.Message ?? new EnqueueRequest();
             var queue = cluster.Queue(Required(message.Queue, "queue"));
-            var rank = RankOf(message.Priority);
-            int? attempts = message.HasMaxAttempts ? Count(message.MaxAttempts, "max_attempts") : null;
-            var number = await queue.PutAsync(message.Text, OrderOf(request.Order), rank, attempts, stop);
+            var priority = ToNodePriority(message.Priority);
+            int? attempts = message.HasMaxAttempts ? ParseCount(message.MaxAttempts, "max_attempts") : null;
+            var number = await queue.PutAsync(message.Text, ToQueueOrder(request.Order), priority, attempts, stop);
             return new Receipt { Number = number };
         });
 
     public override Task Take(TakeRequest request, IServerStreamWriter<Job> stream, ServerCallContext context) =>
-        ServeAsync(context, CallKind.Stream, (cluster, stop) => CallerOf(context).Takes.RunAsync(
+        ServeAsync(context, CallKind.Stream, (cluster, stop) => GetCaller(context).Takes.RunAsync(
             request.Id, async withdrawn =>
             {
                 var queue = cluster.Queue(Required(request.Queue, "queue"));
-                var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
+                var wait = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: false);
                 using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
                 var delivery =
-                    await WithinAsync(wait, limit => Delivery.TakeAsync(queue, withdrawn, limit), ending.Token);
+                    await RunWithTimeoutAsync(
+                        wait, deadline => JobDelivery.DequeueAsync(queue, withdrawn, deadline), ending.Token);
                 if (delivery is null)
-                    throw Statuses.Of(StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
-                await delivery.ServeAsync(CallerOf(context).Holds, stream, ending.Token);
+                    throw Statuses.ToRpcException(
+                        StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
+                await delivery.ServeAsync(GetCaller(context).Holds, stream, ending.Token);
             }));
 
     public override Task<Empty> Withdraw(WithdrawRequest request, ServerCallContext context) =>
         ServeAsync(context, CallKind.Change, (_, stop) =>
-            CallerOf(context).Takes.WithdrawAsync(Required(request.Id, "id"), stop));
+            GetCaller(context).Takes.WithdrawAsync(Required(request.Id, "id"), stop));
 
     public override Task<Empty> Finish(FinishRequest request, ServerCallContext context) =>
-        ServeAsync(context, CallKind.Change, (_, stop) => CallerOf(context).Holds.FinishAsync(request.Id, stop));
+        ServeAsync(context, CallKind.Change, (_, stop) => GetCaller(context).Holds.FinishAsync(request.Id, stop));
 
     public override Task ListMessages(
         ListMessagesRequest request, IServerStreamWriter<QueueMessage> stream, ServerCallContext context) =>
         ServeAsync(context, CallKind.Read, async (cluster, stop) =>
         {
             foreach (var item in await cluster.Queue(Required(request.Queue, "queue")).ListAsync(stop))
-                await stream.WriteAsync(MessageOf(item), stop);
+                await stream.WriteAsync(ToProtoMessage(item), stop);
         });
 
     public override Task<Empty> RemoveMessage(MessageRequest request, ServerCallContext context) =>
@@ -202,7 +210,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var queue = cluster.Queue(Required(request.Queue, "queue"));
             if (!await queue.RemoveAsync(Required(request.Number, "number"), stop))
-                throw Statuses.Of(StatusCode.NotFound, $"'{request.Queue}' has no message {request.Number}");
+                throw Statuses.ToRpcException(
+                    StatusCode.NotFound, $"'{request.Queue}' has no message {request.Number}");
         });
 
     public override Task<Empty> RetryMessage(MessageRequest request, ServerCallContext context) =>
@@ -210,16 +219,17 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var queue = cluster.Queue(Required(request.Queue, "queue"));
             if (!await queue.RetryAsync(Required(request.Number, "number"), stop))
-                throw Statuses.Of(StatusCode.NotFound, $"'{request.Queue}' has no failed message {request.Number}");
+                throw Statuses.ToRpcException(
+                    StatusCode.NotFound, $"'{request.Queue}' has no failed message {request.Number}");
         });
 
-    private static Caller CallerOf(ServerCallContext context) =>
+    private static Caller GetCaller(ServerCallContext context) =>
         context.GetHttpContext().Features.GetRequiredFeature<Caller>();
 
     private static Task<T> ServeAsync<T>(
         ServerCallContext context, CallKind kind, Func<Cluster, CancellationToken, Task<T>> serve)
     {
-        var caller = CallerOf(context);
+        var caller = GetCaller(context);
         return caller.ServeAsync(kind, stop => serve(caller.Cluster, stop), context.CancellationToken);
     }
 
@@ -235,25 +245,25 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
     /// Serves a call that acquires something, such as a lock: acquires it, sends the hold to the client, and keeps the
     /// call open until the hold is released or lost.
     /// </summary>
-    private static Task<Empty> HoldAsync(
+    private static Task<Empty> ServeHoldAsync(
         ServerCallContext context, IServerStreamWriter<Hold> stream,
-        Func<Cluster, CancellationToken, Task<Grant>> take) =>
+        Func<Cluster, CancellationToken, Task<Grant>> acquire) =>
         ServeAsync(context, CallKind.Hold, async (cluster, stop) =>
         {
-            var holds = CallerOf(context).Holds;
-            var grant = await take(cluster, stop);
-            await holds.KeepAsync(grant, hold => stream.WriteAsync(hold, stop), stop);
+            var holds = GetCaller(context).Holds;
+            var grant = await acquire(cluster, stop);
+            await holds.HoldUntilReleasedAsync(grant, hold => stream.WriteAsync(hold, stop), stop);
         });
 
     /// <summary>Runs an operation with a timeout. Returns null if the timeout expires.</summary>
-    private static async Task<T?> WithinAsync<T>(
-        TimeSpan? wait, Func<CancellationToken, Task<T>> take, CancellationToken stop) where T : class
+    private static async Task<T?> RunWithTimeoutAsync<T>(
+        TimeSpan? wait, Func<CancellationToken, Task<T>> operation, CancellationToken stop) where T : class
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(wait ?? Timeout.InfiniteTimeSpan);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        deadline.CancelAfter(wait ?? Timeout.InfiniteTimeSpan);
         try
         {
-            return await take(limit.Token);
+            return await operation(deadline.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
@@ -261,8 +271,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         }
     }
 
-    private static Grant GrantOf(IHold hold) => new(hold, hold.Token, hold.Lost);
+    private static Grant ToGrant(IHold hold) => new(hold, hold.Token, hold.Lost);
 
-    private static RpcException NotGranted(string name) => Statuses.Of(
+    private static RpcException NotGrantedError(string name) => Statuses.ToRpcException(
         StatusCode.FailedPrecondition, $"'{name}' was not granted in time: others have it, or the cluster recovers");
 }

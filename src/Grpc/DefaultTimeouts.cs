@@ -15,28 +15,28 @@ namespace Ocf.Grpc;
 /// </summary>
 internal static class DefaultTimeouts
 {
-    public static ClientRequest Apply(ClientRequest request, ClusterOptions defaultValue) => request switch
+    public static ClientRequest Apply(ClientRequest request, ClusterOptions options) => request switch
     {
-        ChangeState change => change with { Patience = OrDefault(change.Patience, defaultValue.RequestTimeout) },
-        ChangeStateFor change => change with { Patience = OrDefault(change.Patience, defaultValue.RequestTimeout) },
-        PublishEvent publish => publish with { Patience = OrDefault(publish.Patience, defaultValue.RequestTimeout) },
-        UseTopic use => use with { Patience = OrDefault(use.Patience, defaultValue.RequestTimeout) },
-        PutInQueue put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
-        PutWithLimit put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
-        PutWithOrder put => put with { Patience = OrDefault(put.Patience, defaultValue.RequestTimeout) },
-        EditQueue edit => edit with { Patience = OrDefault(edit.Patience, defaultValue.RequestTimeout) },
-        BeginTransaction begin => begin with { Patience = OrDefault(begin.Patience, defaultValue.CommandTimeout) },
-        OrderGiven command => command with { Patience = OrDefault(command.Patience, defaultValue.CommandTimeout) },
-        ChangeConfiguration change => change with { Timeout = OrDefault(change.Timeout, defaultValue.CommandTimeout) },
-        AwaitSettled wait => wait with { Timeout = OrDefault(wait.Timeout, defaultValue.CommandTimeout) },
-        StopCluster stop => stop with { Timeout = OrDefault(stop.Timeout, defaultValue.CommandTimeout) },
-        FenceNode fence => fence with { Patience = OrDefault(fence.Patience, defaultValue.FenceTimeout) },
+        ChangeState change => change with { Patience = OrDefault(change.Patience, options.RequestTimeout) },
+        ChangeStateFor change => change with { Patience = OrDefault(change.Patience, options.RequestTimeout) },
+        PublishEvent publish => publish with { Patience = OrDefault(publish.Patience, options.RequestTimeout) },
+        UseTopic use => use with { Patience = OrDefault(use.Patience, options.RequestTimeout) },
+        PutInQueue put => put with { Patience = OrDefault(put.Patience, options.RequestTimeout) },
+        PutWithLimit put => put with { Patience = OrDefault(put.Patience, options.RequestTimeout) },
+        PutWithOrder put => put with { Patience = OrDefault(put.Patience, options.RequestTimeout) },
+        EditQueue edit => edit with { Patience = OrDefault(edit.Patience, options.RequestTimeout) },
+        BeginTransaction begin => begin with { Patience = OrDefault(begin.Patience, options.CommandTimeout) },
+        OrderGiven command => command with { Patience = OrDefault(command.Patience, options.CommandTimeout) },
+        ChangeConfiguration change => change with { Timeout = OrDefault(change.Timeout, options.CommandTimeout) },
+        AwaitSettled wait => wait with { Timeout = OrDefault(wait.Timeout, options.CommandTimeout) },
+        StopCluster stop => stop with { Timeout = OrDefault(stop.Timeout, options.CommandTimeout) },
+        FenceNode fence => fence with { Patience = OrDefault(fence.Patience, options.FenceTimeout) },
         _ => request,
     };
 
-    private static TimeSpan OrDefault(TimeSpan given, TimeSpan defaultValue)
+    private static TimeSpan OrDefault(TimeSpan requested, TimeSpan defaultValue)
     {
-        if (given > TimeSpan.Zero) return given;
-        return given == TimeSpan.Zero ? defaultValue : ChangeState.MaxPatience;
+        if (requested > TimeSpan.Zero) return requested;
+        return requested == TimeSpan.Zero ? defaultValue : ChangeState.MaxPatience;
     }
 }

@@ -19,7 +19,7 @@ internal static class Gateway
     /// The size limit of a request. The node closes a connection that sends too long a frame, and a frame also holds
     /// the call's number.
     /// </summary>
-    private const int MaxRequest = ClientFrames.MaxAsk - 64;
+    private const int MaxRequestBytes = ClientFrames.MaxAsk - 64;
 
     /// <summary>The limit of open calls on a connection. Each lock that a client holds is an open call.</summary>
     private const int MaxCalls = 1024;
@@ -27,18 +27,19 @@ internal static class Gateway
     /// <summary>
     /// Serves until stopped. <paramref name="tls"/> is null if <paramref name="listen"/> is the path of a Unix socket.
     /// </summary>
-    public static async Task RunAsync(string listen, TlsListener? tls, ClusterOptions node, CancellationToken stop)
+    public static async Task RunAsync(
+        string listen, TlsListener? tls, ClusterOptions nodeOptions, CancellationToken stop)
     {
         if (tls is not null && !await ListenerArguments.WaitForAddressAsync(tls.Address, Console.Out, stop)) return;
-        await using var server = await StartAsync(listen, tls, node);
+        await using var server = await StartAsync(listen, tls, nodeOptions);
         Console.WriteLine($"listening on {(tls is null ? listen : server.Urls.Single())}");
-        await using var signalled = stop.Register(server.Lifetime.StopApplication);
+        await using var stopRegistration = stop.Register(server.Lifetime.StopApplication);
         // Await the reload loop, so that a gateway that can no longer revoke certificates stops serving.
         if (tls is not null) await tls.ReloadAsync(server.Lifetime.ApplicationStopping);
         await server.WaitForShutdownAsync(stop);
     }
 
-    private static async Task<WebApplication> StartAsync(string listen, TlsListener? tls, ClusterOptions node)
+    private static async Task<WebApplication> StartAsync(string listen, TlsListener? tls, ClusterOptions nodeOptions)
     {
         // The empty builder reads no variable and no settings file, either of which could add a plaintext address.
         var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
@@ -49,11 +50,11 @@ internal static class Gateway
             kestrel.AddServerHeader = false;
             kestrel.Limits.Http2.MaxStreamsPerConnection = MaxCalls;
             kestrel.ConfigureEndpointDefaults(listener => listener.Protocols = HttpProtocols.Http2);
-            if (tls is null) ListenLocally(kestrel, Path.GetFullPath(listen), node);
-            else tls.Listen(kestrel, node);
+            if (tls is null) ListenOnUnixSocket(kestrel, Path.GetFullPath(listen), nodeOptions);
+            else tls.Listen(kestrel, nodeOptions);
         });
         if (tls is null) builder.Services.AddSingleton<IConnectionListenerFactory, LocalTransport>();
-        builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = MaxRequest);
+        builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = MaxRequestBytes);
         builder.Services.AddSingleton<IServiceMethodProvider<NodeCalls>, NodeMethods>();
         builder.Services.AddSingleton(new CoordinationService());
         builder.Services.AddSingleton(new ReflectionServiceImpl(Descriptors.Coordination, Descriptors.Node));
@@ -75,15 +76,15 @@ internal static class Gateway
         }
     }
 
-    private static void ListenLocally(KestrelServerOptions kestrel, string path, ClusterOptions node)
+    private static void ListenOnUnixSocket(KestrelServerOptions kestrel, string path, ClusterOptions nodeOptions)
     {
         // Clients, and the gateway itself unless it has --socket, find the node by looking for such a file.
         var looksLikeNodeSocket = Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock");
-        if (node.Socket is null && looksLikeNodeSocket)
+        if (nodeOptions.Socket is null && looksLikeNodeSocket)
             throw new IOException("clients would take it for the socket of a node");
         // Remove a stale socket that a killed gateway has left behind.
         if (new FileInfo(path) is { Exists: true, Length: 0 }) File.Delete(path);
         kestrel.ListenUnixSocket(path, listener => listener.Use(next => transport =>
-            new ClientConnection(node, transport, remote: null).ServeAsync(next, Timeout.InfiniteTimeSpan)));
+            new ClientConnection(nodeOptions, transport, remote: null).ServeAsync(next, Timeout.InfiniteTimeSpan)));
     }
 }

@@ -24,15 +24,15 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
         return new Listener(sockets, await Listener.BindAsync(sockets, endpoint));
     }
 
-    private sealed class Listener(SocketTransportFactory sockets, IConnectionListener present) : IConnectionListener
+    private sealed class Listener(SocketTransportFactory sockets, IConnectionListener current) : IConnectionListener
     {
         // Each client needs a second descriptor for its connection to the node.
-        private readonly long _room = DescriptorLimit() / 2;
-        private readonly SemaphoreSlim _turn = new(1);
+        private readonly long _maxClientDescriptor = ReadDescriptorLimit() / 2;
+        private readonly SemaphoreSlim _bindLock = new(1);
         private bool _isUnbound;
         private bool _isFull;
 
-        public EndPoint EndPoint { get; } = present.EndPoint;
+        public EndPoint EndPoint { get; } = current.EndPoint;
 
         public static async Task<IConnectionListener> BindAsync(SocketTransportFactory sockets, EndPoint path)
         {
@@ -44,11 +44,12 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
 
         public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken)
         {
-            while (await NextAsync(cancellationToken) is { } client)
+            while (await AcceptNextAsync(cancellationToken) is { } client)
             {
                 var wasFull = _isFull;
                 // The kernel assigns the lowest free descriptor, so its number shows how many are in use.
-                _isFull = client.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Handle >= _room;
+                _isFull = client.Features
+                    .GetRequiredFeature<IConnectionSocketFeature>().Socket.Handle >= _maxClientDescriptor;
                 if (!_isFull) return client;
                 if (!wasFull) Console.WriteLine("refused a client: too few descriptors are free; raise LimitNOFILE");
                 await client.DisposeAsync();
@@ -59,16 +60,16 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
 
         public async ValueTask UnbindAsync(CancellationToken cancellationToken)
         {
-            await _turn.WaitAsync(CancellationToken.None);
+            await _bindLock.WaitAsync(CancellationToken.None);
             _isUnbound = true;
-            _turn.Release();
-            await present.UnbindAsync(cancellationToken);
+            _bindLock.Release();
+            await current.UnbindAsync(cancellationToken);
         }
 
-        public ValueTask DisposeAsync() => present.DisposeAsync();
+        public ValueTask DisposeAsync() => current.DisposeAsync();
 
         /// <summary>Returns the soft limit of open files, from the line "Max open files SOFT HARD files".</summary>
-        private static long DescriptorLimit()
+        private static long ReadDescriptorLimit()
         {
             const int softLimitColumn = 3;
             var limitLine = File.ReadLines("/proc/self/limits")
@@ -81,26 +82,26 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
         /// Accepts the next connection, and recreates the socket if its file disappears. Returns null once Kestrel has
         /// unbound the socket.
         /// </summary>
-        private async Task<ConnectionContext?> NextAsync(CancellationToken stop)
+        private async Task<ConnectionContext?> AcceptNextAsync(CancellationToken stop)
         {
             while (true)
             {
-                var next = present.AcceptAsync(stop).AsTask();
+                var accepting = current.AcceptAsync(stop).AsTask();
                 do
                 {
                     // Wake up periodically to check that the socket file still exists.
-                    await ((Task)next).WaitAsync(CheckInterval, CancellationToken.None)
+                    await ((Task)accepting).WaitAsync(CheckInterval, CancellationToken.None)
                         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                    if (next.IsCompleted) return await next;
+                    if (accepting.IsCompleted) return await accepting;
                 }
                 while (Path.Exists($"{EndPoint}"));
 
                 // Unbind before binding again, because unbinding deletes the file. Do not dispose the listener: open
                 // connections still use its memory.
-                await present.UnbindAsync(stop);
+                await current.UnbindAsync(stop);
                 while (true)
                 {
-                    var isRenewed = await TryRenewAsync();
+                    var isRenewed = await TryRebindAsync();
                     if (isRenewed is null) return null;
                     if (isRenewed is true) break;
                     await Task.Delay(CheckInterval, stop);
@@ -109,13 +110,13 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
         }
 
         /// <returns>Whether the socket was recreated, or null if the gateway is stopping.</returns>
-        private async Task<bool?> TryRenewAsync()
+        private async Task<bool?> TryRebindAsync()
         {
-            await _turn.WaitAsync();
+            await _bindLock.WaitAsync();
             try
             {
                 if (_isUnbound) return null;
-                present = await BindAsync(sockets, EndPoint);
+                current = await BindAsync(sockets, EndPoint);
                 Console.WriteLine($"the socket {EndPoint} was removed, and is made again");
                 return true;
             }
@@ -127,7 +128,7 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
             }
             finally
             {
-                _turn.Release();
+                _bindLock.Release();
             }
         }
     }

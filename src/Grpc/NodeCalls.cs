@@ -15,9 +15,9 @@ internal sealed class NodeCalls
     {
         var features = call.GetHttpContext().Features;
         if (request is ReadState read)
-            await features.GetRequiredFeature<CurrentReads>().PrepareAsync(read, call.CancellationToken);
+            await features.GetRequiredFeature<ReadBarrier>().PrepareAsync(read, call.CancellationToken);
         var connection = features.GetRequiredFeature<ClientConnection>();
-        await foreach (var response in connection.AskAsync(request, call.CancellationToken))
+        await foreach (var response in connection.ForwardRequestAsync(request, call.CancellationToken))
         {
             Statuses.ThrowIfRefused(response);
             await answers.WriteAsync(response, call.CancellationToken);

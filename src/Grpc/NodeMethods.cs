@@ -13,29 +13,31 @@ namespace Ocf.Grpc;
 /// </summary>
 internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
 {
-    private static readonly Marshaller<ClientTold> Answers =
-        Marshallers.Create<ClientTold>(Write, _ => throw new NotSupportedException("a gateway receives no answer"));
+    private static readonly Marshaller<ClientTold> AnswerMarshaller =
+        Marshallers.Create<ClientTold>(
+            EncodeAnswer, _ => throw new NotSupportedException("a gateway receives no answer"));
 
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<NodeCalls> context)
     {
         // The enum Number of ocf.proto lists the tag of each message type, under the type's name with a prefix. The
         // keys ignore case and underscores, so that they can be looked up by that name.
-        var numbers = Descriptors.Node.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
+        var tagsByName = Descriptors.Node.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
             value => value.Name.Replace("_", ""), value => (uint)value.Number, StringComparer.OrdinalIgnoreCase);
-        foreach (var declared in Descriptors.Node.Methods)
+        foreach (var methodDescriptor in Descriptors.Node.Methods)
         {
-            var number = numbers[$"Number{declared.InputType.Name}"];
-            var requests = Marshallers.Create<ClientRequest>(
-                _ => throw new NotSupportedException("a gateway sends no request"), bytes => Read(number, bytes));
+            var tag = tagsByName[$"Number{methodDescriptor.InputType.Name}"];
+            var requestMarshaller = Marshallers.Create<ClientRequest>(
+                _ => throw new NotSupportedException("a gateway sends no request"), bytes => DecodeRequest(tag, bytes));
             var method = new Method<ClientRequest, ClientTold>(
-                MethodType.ServerStreaming, Descriptors.Node.FullName, declared.Name, requests, Answers);
+                MethodType.ServerStreaming, Descriptors.Node.FullName, methodDescriptor.Name, requestMarshaller,
+                AnswerMarshaller);
             context.AddServerStreamingMethod(method, [], (calls, request, answers, call) =>
                 calls.AskAsync(request, answers, call));
         }
     }
 
     /// <summary>Encodes the message <c>Answer</c>, in which each answer type's tag is its field number.</summary>
-    private static byte[] Write(ClientTold response)
+    private static byte[] EncodeAnswer(ClientTold response)
     {
         const int callField = 1, standingField = 2;
         using var bytes = new MemoryStream();
@@ -57,10 +59,10 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
     }
 
     /// <summary>Decodes a request. The node's codec expects the type's tag before the fields, so prepend it.</summary>
-    private static ClientRequest Read(uint number, byte[] fields)
+    private static ClientRequest DecodeRequest(uint tag, byte[] fields)
     {
         var writer = new WireWriter();
-        writer.UInt(number);
+        writer.UInt(tag);
         return Composition.Codec.DecodeMessage([.. writer.Written, .. fields]) as ClientRequest
             ?? throw new RpcException(new Status(
                 StatusCode.InvalidArgument, "a field exceeds its limit; see docs/reference/protocol.md"));

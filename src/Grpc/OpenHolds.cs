@@ -18,69 +18,70 @@ internal sealed record Grant(
 /// </summary>
 internal sealed class OpenHolds
 {
-    private readonly ConcurrentDictionary<ulong, Open> _open = new();
+    private readonly ConcurrentDictionary<ulong, Open> _holdsById = new();
 
     /// <summary>
     /// Registers a grant, sends its hold to the client, and waits. Returns when the client releases the hold, and
     /// throws when it is lost.
     /// </summary>
-    public async Task KeepAsync(Grant grant, Func<V1.Hold, Task> send, CancellationToken ending)
+    public async Task HoldUntilReleasedAsync(Grant grant, Func<V1.Hold, Task> send, CancellationToken callCancellation)
     {
         // Use a random id. Libraries reconnect silently, so with a counter a late Release could end a hold of the new
         // connection. The lowest bit is set because zero would mean that the field is absent.
         var id = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) | 1;
-        var open = new Open(grant);
-        _open[id] = open;
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ending, grant.Lost);
+        var hold = new Open(grant);
+        _holdsById[id] = hold;
+        using var cancelledOrLost = CancellationTokenSource.CreateLinkedTokenSource(callCancellation, grant.Lost);
         try
         {
             await send(new V1.Hold { Id = id, Token = grant.Token });
-            await open.Released.Task.WaitAsync(either.Token);
+            await hold.Released.Task.WaitAsync(cancelledOrLost.Token);
         }
         catch (OperationCanceledException) when (grant.Lost.IsCancellationRequested)
         {
-            if (!open.Released.Task.IsCompleted) throw Lost();
+            if (!hold.Released.Task.IsCompleted) throw HoldLostError();
         }
         finally
         {
             // Not awaited: the notice of a loss must not wait for a node that hangs.
-            if (_open.TryRemove(id, out _)) _ = grant.Owner.DisposeAsync().AsTask();
+            if (_holdsById.TryRemove(id, out _)) _ = grant.Owner.DisposeAsync().AsTask();
         }
     }
 
     public async Task ReleaseAsync(ulong id, CancellationToken stop)
     {
-        var open = Find(id);
-        if (open.Grant.Lost.IsCancellationRequested) throw Lost();
-        if (!_open.TryRemove(id, out _)) throw Lost();
-        await open.EndAsync().WaitAsync(stop);
+        var hold = GetHold(id);
+        if (hold.Grant.Lost.IsCancellationRequested) throw HoldLostError();
+        if (!_holdsById.TryRemove(id, out _)) throw HoldLostError();
+        await hold.EndAsync().WaitAsync(stop);
     }
 
     /// <summary>Marks the job with this hold id as done, and ends the hold.</summary>
     public async Task FinishAsync(ulong id, CancellationToken stop)
     {
-        var finish = Find(id).Grant.Finish
-            ?? throw Statuses.Of(StatusCode.InvalidArgument, "that hold is no job; end it with Release");
-        if (!_open.TryRemove(id, out var open)) throw Lost();
+        var finish = GetHold(id).Grant.Finish
+            ?? throw Statuses.ToRpcException(StatusCode.InvalidArgument, "that hold is no job; end it with Release");
+        if (!_holdsById.TryRemove(id, out var hold)) throw HoldLostError();
         try
         {
             await finish(stop);
         }
         catch (Client.RequestRefusedException refused)
         {
-            throw Statuses.Of(StatusCode.Aborted, refused.Message);
+            throw Statuses.ToRpcException(StatusCode.Aborted, refused.Message);
         }
         finally
         {
-            await open.EndAsync();
+            await hold.EndAsync();
         }
     }
 
-    private static RpcException Lost() => Statuses.Of(
+    private static RpcException HoldLostError() => Statuses.ToRpcException(
         StatusCode.Aborted, "the hold is lost: its node has ended, hangs or has no majority, or it was taken away");
 
-    private Open Find(ulong id) => _open.GetValueOrDefault(Fields.Required(id, "id"))
-        ?? throw Statuses.Of(StatusCode.Aborted, "this connection has no such hold: it was lost or released");
+    private Open GetHold(ulong id) => _holdsById.GetValueOrDefault(ProtoConverter.Required(id, "id"))
+        ?? throw Statuses.ToRpcException(
+            StatusCode.Aborted, "this connection has no such hold: it was lost or released");
 
     private sealed record Open(Grant Grant)
     {

@@ -8,42 +8,43 @@ namespace Ocf.Grpc;
 /// </summary>
 internal sealed class OpenTakes
 {
-    private const int MaxEarly = 256;
+    private const int MaxEarlyWithdrawals = 256;
 
-    private readonly Dictionary<ulong, Open> _open = [];
+    private readonly Dictionary<ulong, Open> _pendingById = [];
 
     /// <summary>
     /// The ids of withdrawals that arrived before their <c>Take</c>. That can happen because calls run on separate
     /// threads.
     /// </summary>
-    private readonly Queue<ulong> _early = new();
+    private readonly Queue<ulong> _earlyWithdrawals = new();
 
     /// <param name="id">The client's id for the call, or zero if the client will not withdraw it.</param>
-    /// <param name="take">Runs the call. A withdrawal cancels its token.</param>
-    public async Task RunAsync(ulong id, Func<CancellationToken, Task> take)
+    /// <param name="runCall">Runs the call. A withdrawal cancels its token.</param>
+    public async Task RunAsync(ulong id, Func<CancellationToken, Task> runCall)
     {
-        var open = new Open(
+        var pending = new Open(
             new CancellationTokenSource(),
             new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
-        lock (_open)
+        lock (_pendingById)
         {
-            if (_early.Contains(id)) throw Withdrawn();
-            if (id != 0 && !_open.TryAdd(id, open))
-                throw Statuses.Of(StatusCode.InvalidArgument, "another take has this 'id'; choose a new one for each");
+            if (_earlyWithdrawals.Contains(id)) throw WithdrawnError();
+            if (id != 0 && !_pendingById.TryAdd(id, pending))
+                throw Statuses.ToRpcException(
+                    StatusCode.InvalidArgument, "another take has this 'id'; choose a new one for each");
         }
 
         try
         {
-            await take(open.Withdrawal.Token);
+            await runCall(pending.Withdrawal.Token);
         }
-        catch (OperationCanceledException) when (open.Withdrawal.IsCancellationRequested)
+        catch (OperationCanceledException) when (pending.Withdrawal.IsCancellationRequested)
         {
-            throw Withdrawn();
+            throw WithdrawnError();
         }
         finally
         {
-            lock (_open) _open.Remove(id);
-            open.Ended.SetResult();
+            lock (_pendingById) _pendingById.Remove(id);
+            pending.Ended.SetResult();
         }
     }
 
@@ -52,22 +53,23 @@ internal sealed class OpenTakes
     /// </summary>
     public async Task WithdrawAsync(ulong id, CancellationToken stop)
     {
-        Open? open;
-        lock (_open)
+        Open? pending;
+        lock (_pendingById)
         {
-            if (!_open.TryGetValue(id, out open))
+            if (!_pendingById.TryGetValue(id, out pending))
             {
-                if (_early.Count == MaxEarly) _early.Dequeue();
-                _early.Enqueue(id);
+                if (_earlyWithdrawals.Count == MaxEarlyWithdrawals) _earlyWithdrawals.Dequeue();
+                _earlyWithdrawals.Enqueue(id);
                 return;
             }
         }
 
-        await open.Withdrawal.CancelAsync();
-        await open.Ended.Task.WaitAsync(stop);
+        await pending.Withdrawal.CancelAsync();
+        await pending.Ended.Task.WaitAsync(stop);
     }
 
-    private static RpcException Withdrawn() => Statuses.Of(StatusCode.Cancelled, "the client has withdrawn the take");
+    private static RpcException WithdrawnError() =>
+        Statuses.ToRpcException(StatusCode.Cancelled, "the client has withdrawn the take");
 
     private sealed record Open(CancellationTokenSource Withdrawal, TaskCompletionSource Ended);
 }

@@ -8,7 +8,7 @@ namespace Ocf.Grpc;
 /// <summary>The entry point of <c>ocf-grpc</c>, which parses the command line and runs the gateway.</summary>
 internal static class Program
 {
-    private const int DefaultSeconds = 20, DefaultNodeSeconds = 10, DefaultRequestSeconds = 30;
+    private const int DefaultClientSeconds = 20, DefaultNodeSeconds = 10, DefaultRequestSeconds = 30;
     private const int MinSeconds = 5, MaxSeconds = 3600;
 
     private static readonly Option<string> Listen = new("--listen")
@@ -19,18 +19,21 @@ internal static class Program
     };
 
     private static readonly Option<string?>
-        Node = Declare<string?>("--socket", "PATH", "The node's control socket (default: the one in /run/ocf)"),
-        Certificate = Declare<string?>("--tls-cert", "FILE", "The gateway's PEM certificate, followed by its chain"),
-        Key = Declare<string?>("--tls-key", "FILE", "Its PEM key, unless that is in the same file"),
-        Clients = Declare<string?>("--clients", "DIR", "Has each client's certificate as read|use|administer/NAME.crt");
+        Node = CreateOption<string?>("--socket", "PATH", "The node's control socket (default: the one in /run/ocf)"),
+        Certificate =
+            CreateOption<string?>("--tls-cert", "FILE", "The gateway's PEM certificate, followed by its chain"),
+        Key = CreateOption<string?>("--tls-key", "FILE", "Its PEM key, unless that is in the same file"),
+        Clients =
+            CreateOption<string?>("--clients", "DIR", "Has each client's certificate as read|use|administer/NAME.crt");
 
-    private static readonly Option<int?> ClientTimeout = Declare<int?>(
-        "--client-timeout", "SECONDS", $"A TCP client that is silent so long is dead (default: {DefaultSeconds})");
+    private static readonly Option<int?> ClientTimeout = CreateOption<int?>(
+        "--client-timeout", "SECONDS",
+        $"A TCP client that is silent so long is dead (default: {DefaultClientSeconds})");
 
-    private static readonly Option<int?> NodeTimeout = Declare<int?>(
+    private static readonly Option<int?> NodeTimeout = CreateOption<int?>(
         "--node-timeout", "SECONDS", $"Holds are lost when the node is frozen so long (default: {DefaultNodeSeconds})");
 
-    private static readonly Option<int?> RequestTimeout = Declare<int?>(
+    private static readonly Option<int?> RequestTimeout = CreateOption<int?>(
         "--request-timeout", "SECONDS", $"The limit of a read or change (default: {DefaultRequestSeconds})");
 
     private static async Task<int> Main(string[] args)
@@ -40,7 +43,7 @@ internal static class Program
             Listen, Node, Certificate, Key, Clients, ClientTimeout, NodeTimeout, RequestTimeout,
         };
         command.SetAction((parsed, stop) =>
-            Gateway.RunAsync(parsed.GetRequiredValue(Listen), ParseTls(parsed), ParseNode(parsed), stop));
+            Gateway.RunAsync(parsed.GetRequiredValue(Listen), ParseTls(parsed), ParseNodeOptions(parsed), stop));
         try
         {
             var parsed = command.Parse(args);
@@ -65,26 +68,26 @@ internal static class Program
         var isSocketPath = listen.Contains('/') || (!listen.Contains(':') && !IPEndPoint.TryParse(listen, out _));
         if (isSocketPath)
         {
-            Option[] forTcp = [Certificate, Key, Clients, ClientTimeout];
-            var given = Array.Find(forTcp, option => parsed.GetResult(option) is not null);
-            if (given is null) return null;
-            throw new GatewayFailure($"{given.Name} needs --listen ADDRESS:PORT, but '{listen}' is a path");
+            Option[] tcpOnlyOptions = [Certificate, Key, Clients, ClientTimeout];
+            var misplacedOption = Array.Find(tcpOnlyOptions, option => parsed.GetResult(option) is not null);
+            if (misplacedOption is null) return null;
+            throw new GatewayFailure($"{misplacedOption.Name} needs --listen ADDRESS:PORT, but '{listen}' is a path");
         }
 
         var arguments = new ListenerArguments(message => new GatewayFailure(message));
         var address = arguments.ParseAddress(listen, examplePort: 5417);
-        var timeout = ParseSeconds(parsed, ClientTimeout, DefaultSeconds);
+        var timeout = ParseSeconds(parsed, ClientTimeout, DefaultClientSeconds);
         var certificate = arguments.LoadCertificate(parsed.GetValue(Certificate), parsed.GetValue(Key));
         if (certificate is null || parsed.GetValue(Clients) is not { } folder)
             throw new GatewayFailure($"--listen {listen} needs --tls-cert and --clients: TCP always has mutual TLS");
-        if (ClientCertificates.WhyInvalid(certificate.TargetCertificate) is { } why)
-            throw new GatewayFailure($"{parsed.GetValue(Certificate)}: {why}; renew it, or set the clock");
+        if (ClientCertificates.GetValidityError(certificate.TargetCertificate) is { } validityError)
+            throw new GatewayFailure($"{parsed.GetValue(Certificate)}: {validityError}; renew it, or set the clock");
         var clients = new ClientCertificates(folder);
         if (clients.Problems.Count > 0) throw new GatewayFailure(string.Join('\n', clients.Problems));
         return new TlsListener(address, certificate, clients, timeout);
     }
 
-    private static ClusterOptions ParseNode(ParseResult parsed) => new()
+    private static ClusterOptions ParseNodeOptions(ParseResult parsed) => new()
     {
         Socket = parsed.GetValue(Node),
         RequestTimeout = ParseSeconds(parsed, RequestTimeout, DefaultRequestSeconds),
@@ -99,6 +102,6 @@ internal static class Program
             : throw new GatewayFailure($"{option.Name} is from {MinSeconds} to {MaxSeconds} seconds, not {seconds}");
     }
 
-    private static Option<T> Declare<T>(string name, string value, string description) =>
-        new(name) { HelpName = value, Description = description };
+    private static Option<T> CreateOption<T>(string name, string helpName, string description) =>
+        new(name) { HelpName = helpName, Description = description };
 }

@@ -14,15 +14,15 @@ namespace Ocf.Grpc;
 internal sealed record RemoteClient(string Name, ClientAccess Access)
 {
     /// <summary>The leading NUL puts a Unix socket address in Linux's abstract namespace, so it has no file.</summary>
-    private const string Prefix = "\0ocf/";
+    private const string AddressPrefix = "\0ocf/";
 
     /// <summary>
     /// Allows only one probe at a time, because the addresses of probes are too short to be unique among many.
     /// </summary>
-    private static readonly SemaphoreSlim Probing = new(1);
+    private static readonly SemaphoreSlim ProbeLock = new(1);
 
     /// <summary>The last socket that passed the probes. A node creates a new socket each time it starts.</summary>
-    private static (string Path, DateTime Made)? _probed;
+    private static (string Path, DateTime Made)? _lastProbedSocket;
 
     public static string NameOf(ClientAccess access) => access.ToString().ToLowerInvariant();
 
@@ -30,11 +30,11 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
     /// Connects to the node on behalf of this client. The node gives the connection at most the client's right, and
     /// audits it under the client's name.
     /// </summary>
-    public async Task<ITransport> DialAsync(string node, CancellationToken cancellation)
+    public async Task<ITransport> DialAsync(string nodeSocketPath, CancellationToken cancellation)
     {
-        await EnsureDelegationAsync(node, cancellation);
+        await EnsureDelegationAsync(nodeSocketPath, cancellation);
         return await SocketTransport.ConnectAsync(
-            node, new($"{Prefix}{NameOf(Access)}/{Name}/{Guid.NewGuid():N}"), cancellation);
+            nodeSocketPath, new($"{AddressPrefix}{NameOf(Access)}/{Name}/{Guid.NewGuid():N}"), cancellation);
     }
 
     public override string ToString() => $"{Name} ({NameOf(Access)})";
@@ -44,42 +44,46 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
     /// if it is longer than the node's own. So the probe uses a short address that names no right, which only a node
     /// with delegation refuses.
     /// </summary>
-    private static async Task EnsureDelegationAsync(string node, CancellationToken cancellation)
+    private static async Task EnsureDelegationAsync(string nodeSocketPath, CancellationToken cancellation)
     {
-        await Probing.WaitAsync(cancellation);
+        await ProbeLock.WaitAsync(cancellation);
         try
         {
             // The path and the modification time together identify one run of the node.
-            var file = new FileInfo(node);
+            var file = new FileInfo(nodeSocketPath);
             var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
-            (string, DateTime)? socket = target is { Exists: true } ? (node, target.LastWriteTimeUtc) : null;
-            if (socket is not null && socket == _probed) return;
-            var gatewayHasAccess = await MayReadAsync(node, from: null, cancellation);
+            (string, DateTime)? socketIdentity =
+                target is { Exists: true } ? (nodeSocketPath, target.LastWriteTimeUtc) : null;
+            if (socketIdentity is not null && socketIdentity == _lastProbedSocket) return;
+            var gatewayHasAccess = await MayReadAsync(nodeSocketPath, localAddress: null, cancellation);
             if (!gatewayHasAccess)
                 throw new RequestRefusedException("'access' in the cluster file gives the gateway's user no right")
                 {
                     IsForbidden = true,
                 };
-            var addressWithoutRight = new UnixDomainSocketEndPoint(Prefix + RandomNumberGenerator.GetHexString(3));
-            var nodeIgnoresAddress = await MayReadAsync(node, addressWithoutRight, cancellation);
+            var addressWithoutRight =
+                new UnixDomainSocketEndPoint(AddressPrefix + RandomNumberGenerator.GetHexString(3));
+            var nodeIgnoresAddress = await MayReadAsync(nodeSocketPath, addressWithoutRight, cancellation);
             if (nodeIgnoresAddress)
                 throw new NodeUnavailableException("the node is too old for remote clients; upgrade and restart it");
-            _probed = socket;
+            _lastProbedSocket = socketIdentity;
         }
         finally
         {
-            Probing.Release();
+            ProbeLock.Release();
         }
     }
 
-    /// <summary>Returns whether the node permits a read on a connection bound to <paramref name="from"/>.</summary>
+    /// <summary>
+    /// Returns whether the node permits a read on a connection bound to <paramref name="localAddress"/>.
+    /// </summary>
     private static async Task<bool> MayReadAsync(
-        string node, UnixDomainSocketEndPoint? from, CancellationToken cancellation)
+        string nodeSocketPath, UnixDomainSocketEndPoint? localAddress, CancellationToken cancellation)
     {
-        using var probe = await Connection.OpenAsync(node, cancellation, from: from);
-        await probe.AskAsync(new WatchMembership(), cancellation);
+        using var probe = await Connection.OpenAsync(nodeSocketPath, cancellation, localEndPoint: localAddress);
+        await probe.SendAsync(new WatchMembership(), cancellation);
         return await probe.ReadAnyAsync(cancellation) is { } response
             ? response.Status != ClientStatus.Forbidden
-            : throw new NodeUnavailableException($"{node}: the node has closed the connection");
+            : throw new NodeUnavailableException($"{nodeSocketPath}: the node has closed the connection");
     }
 }

@@ -13,12 +13,12 @@ namespace Ocf.Grpc;
 
 /// <summary>Admits TCP clients by mutual TLS, for as long as they answer and their certificates are valid.</summary>
 internal sealed class TlsListener(
-    IPEndPoint address, SslStreamCertificateContext own, ClientCertificates clients, TimeSpan timeout)
+    IPEndPoint address, SslStreamCertificateContext serverCertificate, ClientCertificates clients, TimeSpan timeout)
 {
     /// <summary>
     /// Connection limits. The node allows 128 watching clients for each right, and local clients need some of those.
     /// </summary>
-    private const int MaxPerClass = 96, MaxPerCertificate = 32, MaxHandshakes = 128;
+    private const int MaxPerRight = 96, MaxPerCertificate = 32, MaxHandshakes = 128;
 
     /// <summary>Linux's <c>IPPROTO_TCP</c> and <c>TCP_USER_TIMEOUT</c>, for <c>setsockopt</c>.</summary>
     private const int TcpLevel = 6, TcpUserTimeout = 18;
@@ -32,7 +32,7 @@ internal sealed class TlsListener(
 
     public IPEndPoint Address => address;
 
-    public void Listen(KestrelServerOptions kestrel, ClusterOptions node)
+    public void Listen(KestrelServerOptions kestrel, ClusterOptions nodeOptions)
     {
         // Kestrel sends a ping up to two seconds late. WatchedTransport waits for the answer.
         kestrel.Limits.Http2.KeepAlivePingDelay = timeout / 4;
@@ -43,9 +43,9 @@ internal sealed class TlsListener(
             listener.UseHttps(new TlsHandshakeCallbackOptions
             {
                 HandshakeTimeout = timeout,
-                OnConnection = context => ValueTask.FromResult(OptionsFor(context.Connection)),
+                OnConnection = context => ValueTask.FromResult(CreateTlsOptions(context.Connection)),
             });
-            listener.Use(next => connection => ServeAsync(connection, node, next));
+            listener.Use(next => connection => ServeAsync(connection, nodeOptions, next));
         });
     }
 
@@ -56,17 +56,19 @@ internal sealed class TlsListener(
         await using var stopping = stop.Register(timer.Dispose);
         while (await timer.WaitForNextTickAsync(CancellationToken.None))
         {
-            var next = new ClientCertificates(_clients.Folder);
-            foreach (var problem in next.Problems.Except(_clients.Problems)) Console.WriteLine($"ignored {problem}");
+            var reloaded = new ClientCertificates(_clients.Folder);
+            foreach (var problem in reloaded.Problems.Except(_clients.Problems))
+                Console.WriteLine($"ignored {problem}");
             lock (_gate)
             {
-                _clients = next;
+                _clients = reloaded;
                 foreach (var (connection, (client, certificate)) in _admitted.ToArray())
                 {
-                    var now = next.Identify(certificate, out var refusal);
-                    if (now == client) continue;
+                    var currentIdentity = reloaded.Identify(certificate, out var refusal);
+                    if (currentIdentity == client) continue;
                     connection.Abort();
-                    Console.WriteLine($"revoked {client}: {(now is null ? refusal : $"it is now {now}")}");
+                    Console.WriteLine(
+                        $"revoked {client}: {(currentIdentity is null ? refusal : $"it is now {currentIdentity}")}");
                 }
             }
         }
@@ -101,9 +103,9 @@ internal sealed class TlsListener(
         }
     }
 
-    private SslServerAuthenticationOptions OptionsFor(ConnectionContext connection) => new()
+    private SslServerAuthenticationOptions CreateTlsOptions(ConnectionContext connection) => new()
     {
-        ServerCertificateContext = own,
+        ServerCertificateContext = serverCertificate,
         EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
         ClientCertificateRequired = true,
         AllowTlsResume = false,
@@ -114,8 +116,8 @@ internal sealed class TlsListener(
             RevocationMode = X509RevocationMode.NoCheck,
             TrustMode = X509ChainTrustMode.CustomRootTrust,
         },
-        RemoteCertificateValidationCallback = (_, shown, _, _) =>
-            Identify(connection, shown as X509Certificate2) is not null,
+        RemoteCertificateValidationCallback = (_, clientCertificate, _, _) =>
+            Identify(connection, clientCertificate as X509Certificate2) is not null,
     };
 
     private RemoteClient? Identify(ConnectionContext connection, X509Certificate2? certificate)
@@ -126,21 +128,22 @@ internal sealed class TlsListener(
     }
 
     /// <summary>Serves a connection after its TLS handshake, if the client is known and within its limits.</summary>
-    private async Task ServeAsync(ConnectionContext transport, ClusterOptions node, ConnectionDelegate next)
+    private async Task ServeAsync(ConnectionContext transport, ClusterOptions nodeOptions, ConnectionDelegate next)
     {
         var certificate = transport.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate;
         if (Identify(transport, certificate) is not { } client) return;
-        var connection = new ClientConnection(node, transport, client);
-        var who = $"{client} at {transport.RemoteEndPoint}";
+        var connection = new ClientConnection(nodeOptions, transport, client);
+        var clientDescription = $"{client} at {transport.RemoteEndPoint}";
         string? refusal;
         lock (_gate)
         {
             _handshakes.Remove(transport);
-            refusal = WhyFull(client);
+            refusal = GetLimitRefusal(client);
             if (refusal is null) _admitted.Add(connection, (client, certificate));
         }
 
-        Console.WriteLine(refusal is null ? $"accepted {who}" : $"refused {who}: {refusal}");
+        Console.WriteLine(
+            refusal is null ? $"accepted {clientDescription}" : $"refused {clientDescription}: {refusal}");
         if (refusal is not null) return;
         try
         {
@@ -149,17 +152,17 @@ internal sealed class TlsListener(
         finally
         {
             lock (_gate) _admitted.Remove(connection);
-            Console.WriteLine($"closed {who}");
+            Console.WriteLine($"closed {clientDescription}");
         }
     }
 
     /// <summary>Returns why a connection limit keeps the client out, or null if there is room for it.</summary>
-    private string? WhyFull(RemoteClient client)
+    private string? GetLimitRefusal(RemoteClient client)
     {
         if (_admitted.Values.Count(each => each.Client == client) >= MaxPerCertificate)
             return $"its certificate has {MaxPerCertificate} connections already";
-        if (_admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerClass)
-            return $"clients with this right have {MaxPerClass} connections already";
+        if (_admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerRight)
+            return $"clients with this right have {MaxPerRight} connections already";
         return null;
     }
 }

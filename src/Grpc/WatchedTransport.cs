@@ -15,7 +15,7 @@ internal sealed class WatchedTransport(IDuplexPipe transport, TimeSpan timeout, 
 
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
-        using var silence = new Timer(_ => onDead(), null, timeout, Timeout.InfiniteTimeSpan);
+        using var silenceTimer = new Timer(_ => onDead(), null, timeout, Timeout.InfiniteTimeSpan);
         // The client counts as dead if the read throws, or if it reaches the end of the stream.
         var isDead = true;
         try

@@ -8,12 +8,12 @@ namespace Ocf.Lab;
 internal sealed class CallLog(LabCluster lab)
 {
     /// <summary>A recurring monitor that takes longer may hang, so the cluster is not at rest.</summary>
-    private const double DefaultMonitorSeconds = 0.5;
+    private const double SlowMonitorSeconds = 0.5;
 
     private readonly LogTail _tail = new(lab.Agents.CallLog);
     private readonly List<RecordedCall> _calls = [];
-    private readonly Dictionary<(LabNode Node, string Process), RecordedCall> _open = [];
-    private readonly Dictionary<(string Node, string Resource), RecordedCall> _last = [];
+    private readonly Dictionary<(LabNode Node, string Process), RecordedCall> _openCalls = [];
+    private readonly Dictionary<(string Node, string Resource), RecordedCall> _lastEndedCalls = [];
 
     /// <summary>The calls that have ended.</summary>
     public IReadOnlyList<RecordedCall> Calls => _calls.FindAll(call => call.End > 0);
@@ -28,7 +28,8 @@ internal sealed class CallLog(LabCluster lab)
     {
         // Look for vanished processes before reading the log, so that an agent that has just ended is not mistaken for
         // killed.
-        var gone = _open.Keys.Where(key => !Directory.Exists(key.Node.Inside($"/proc/{key.Process}"))).ToList();
+        var vanished =
+            _openCalls.Keys.Where(key => !Directory.Exists(key.Node.ToHostPath($"/proc/{key.Process}"))).ToList();
         IsBusy = false;
         foreach (var line in _tail.ReadNew())
         {
@@ -37,42 +38,44 @@ internal sealed class CallLog(LabCluster lab)
             // A call logs one line when it begins and one when it ends. Only the second ends with a number.
             if (int.TryParse(outcome, CultureInfo.InvariantCulture, out var code))
             {
-                End(key, code);
+                EndCall(key, code);
                 continue;
             }
 
-            var repeats = action == "monitor" && _last.GetValueOrDefault((name, resource))?.Action == action;
-            var environment = TakeEnvironment(key.Node.Inside($"/run/call.{process}"), isWanted: !repeats);
+            var isRepeatedMonitor =
+                action == "monitor" && _lastEndedCalls.GetValueOrDefault((name, resource))?.Action == action;
+            var environment =
+                ConsumeEnvironmentFile(key.Node.ToHostPath($"/run/call.{process}"), shouldRead: !isRepeatedMonitor);
             var started = new RecordedCall(name, resource, action, Now, environment);
-            _open[key] = started;
+            _openCalls[key] = started;
             _calls.Add(started);
         }
 
-        foreach (var key in gone) End(key, code: null);
-        IsBusy |= _open.Values.Any(call => call.Action != "monitor" || Now - call.Begin > DefaultMonitorSeconds);
+        foreach (var key in vanished) EndCall(key, code: null);
+        IsBusy |= _openCalls.Values.Any(call => call.Action != "monitor" || Now - call.Begin > SlowMonitorSeconds);
     }
 
     /// <summary>Ends an open call. <paramref name="code"/> is null if its process vanished without a result.</summary>
-    private void End((LabNode, string) key, int? code)
+    private void EndCall((LabNode, string) key, int? code)
     {
-        if (!_open.Remove(key, out var call)) return;
+        if (!_openCalls.Remove(key, out var call)) return;
         call.End = Now;
         call.ExitCode = code;
-        var previous = _last.GetValueOrDefault((call.Node, call.Resource));
+        var previous = _lastEndedCalls.GetValueOrDefault((call.Node, call.Resource));
         var hasNewResult = previous is { Action: "monitor" } && previous.ExitCode != code;
         IsBusy |= call.Action != "monitor" || hasNewResult;
-        _last[(call.Node, call.Resource)] = call;
+        _lastEndedCalls[(call.Node, call.Resource)] = call;
     }
 
     /// <summary>
     /// Reads the <c>OCF_</c> variables from a file that <c>export -p</c> has written, and deletes the file.
     /// </summary>
-    private static Dictionary<string, string> TakeEnvironment(string file, bool isWanted)
+    private static Dictionary<string, string> ConsumeEnvironmentFile(string file, bool shouldRead)
     {
         var variables = new Dictionary<string, string>();
         try
         {
-            foreach (var line in isWanted ? File.ReadAllLines(file) : [])
+            foreach (var line in shouldRead ? File.ReadAllLines(file) : [])
                 if (line.StartsWith("export OCF_", StringComparison.Ordinal)
                     && line["export ".Length..].Split('=', 2) is [var name, var value])
                     variables[name] = value.Trim('\'', '"');

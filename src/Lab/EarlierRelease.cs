@@ -11,11 +11,11 @@ namespace Ocf.Lab;
 public sealed class EarlierRelease(string commit)
 {
     // In both scripts, $1 is the repository, $2 the release's folder, $3 the commit and $4 the project.
-    private const string Find = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
+    private const string FindCommitScript = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 
     // Skip the analyzers: they would double the build time, and this commit has already passed them. The compiler
     // server outlives the build, so it must not inherit the lock.
-    private const string Build =
+    private const string BuildScript =
         """
         if [ ! -e "$2" ]; then
             new=$2-$$
@@ -64,7 +64,8 @@ public sealed class EarlierRelease(string commit)
     /// <summary>
     /// Returns whether the commit is in the repository's history, or has already been extracted from it.
     /// </summary>
-    public async Task<bool> IsKnownAsync() => await RunAsync(Find, project: "").ConfigureAwait(false) == 0;
+    public async Task<bool> IsKnownAsync() =>
+        await RunScriptAsync(FindCommitScript, project: "").ConfigureAwait(false) == 0;
 
     /// <summary>Builds the release unless it is already built. Details of a failure go to standard error.</summary>
     /// <param name="project">A folder of <c>src</c>.</param>
@@ -74,13 +75,13 @@ public sealed class EarlierRelease(string commit)
         if (!await IsKnownAsync().ConfigureAwait(false))
             return $"an upgrade begins with release {Name}, which is not in the history of {Repository}: it "
                 + "needs git, and a clone that is not shallow (git fetch --unshallow)";
-        return await RunAsync(Build, project).ConfigureAwait(false) == 0
+        return await RunScriptAsync(BuildScript, project).ConfigureAwait(false) == 0
             ? null
             : $"an upgrade begins with release {Name}, which cannot be built in {Folder}";
     }
 
     /// <summary>Runs one of this class's shell scripts, and returns its exit code.</summary>
-    private async Task<int> RunAsync(string script, string project)
+    private async Task<int> RunScriptAsync(string script, string project)
     {
         using var shell = Process.Start("/bin/sh", ["-c", script, "sh", Repository, Folder, commit, project]);
         await shell.WaitForExitAsync().ConfigureAwait(false);

@@ -16,21 +16,21 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public IRecoveryActs Recovery => lab.Recovery;
 
-    public void CancelProcedure(NodeId at) => throw Impossible(Act.RemoveNode);
+    public void CancelProcedure(NodeId at) => throw Unsupported(Act.RemoveNode);
 
     public void Run(Changes.ProcedureKind procedure, NodeId node) =>
-        throw Impossible(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);
+        throw Unsupported(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);
 
-    public void Kill(NodeId node, string why)
+    public void Kill(NodeId node, string reason)
     {
         lab[node].KillDaemon();
-        lab.Truth.DaemonEnded(node);
-        lab.Report(node, new DaemonChanged(IsRunning: false, why));
+        lab.Truth.RecordDaemonEnded(node);
+        lab.Report(node, new DaemonChanged(IsRunning: false, reason));
     }
 
     public void Start(NodeId node) => lab.StartDaemon(lab[node]);
 
-    public void CutPower(NodeId node, string why, bool keepsUnsynced) => lab.CutPower(node, why);
+    public void CutPower(NodeId node, string reason, bool keepsUnsynced) => lab.CutPower(node, reason);
 
     public void GivePower(NodeId node, SpanDistribution? bootsIn)
     {
@@ -63,22 +63,22 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how = DiskFaultKind.Replaced)
     {
-        if (lab[node].Daemon != 0) Kill(node, "is stopped for a new disk");
+        if (lab[node].DaemonProcessId != 0) Kill(node, "is stopped for a new disk");
         lab[node].ReplaceDisk();
-        if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.FileOf(lab[node])).Write(default);
-        lab.Truth.DiskReplaced(node);
+        if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.ClusterFileOf(lab[node])).Write(default);
+        lab.Truth.RecordDiskReplaced(node);
         lab.Report(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
         done();
     }
 
-    public Action BreakSwitch(int device, DeviceFault fault) => lab.Switches.Break(device, fault);
+    public Action BreakSwitch(int device, DeviceFault fault) => lab.Switches.InjectFault(device, fault);
 
-    public Action BreakWitness(WitnessFault fault) => lab.Witnesses.Break(fault);
+    public Action BreakWitness(WitnessFault fault) => lab.Witnesses.InjectFault(fault);
 
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
         lab.Truth.MarkBroken(fault.Resource);
-        return lab.Agents.Break(nodes, fault);
+        return lab.Agents.InjectFault(nodes, fault);
     }
 
     public void EndResource(NodeId node, int resource)
@@ -86,7 +86,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         if (!lab.Truth.ActiveOn(resource).Contains(node)) return;
         lab.Truth.MarkBroken(resource);
         lab.Report(node, new ResourceChanged(resource, ResourceChange.Die));
-        File.Delete(lab[node].Inside(lab.StateFileOf(resource)));
+        File.Delete(lab[node].ToHostPath(lab.StateFileOf(resource)));
     }
 
     /// <summary>Acts on a resource behind the cluster's back, by editing the state files of its agent.</summary>
@@ -101,7 +101,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
             // A stop ends the instance on this node, and a move ends those on all others.
             var mustStop = each == node ? action == HandAction.Stop : action == HandAction.Move;
             if (!mustStop) continue;
-            File.Delete(lab[each].Inside(file));
+            File.Delete(lab[each].ToHostPath(file));
             lab.Truth.Resource(resource).Stopped(each, lab.Truth.Now);
         }
 
@@ -109,7 +109,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         // Only an active instance can change its role, and only an inactive one can be started.
         var changesRole = action is HandAction.Promote or HandAction.Demote;
         if (active.Contains(node) == changesRole)
-            LabAgents.SetRole(lab[node].Inside(file), isPromoted: action == HandAction.Promote);
+            LabAgents.SetRole(lab[node].ToHostPath(file), isPromoted: action == HandAction.Promote);
     }
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
@@ -126,54 +126,54 @@ internal sealed class LabActs(LabCluster lab) : IActs
         // and an operator's confirmation that a node is off.
         if (request is ReportHealth { Health: >= ResourceHealth.Failed } report)
             lab.Truth.MarkBroken(lab.Cluster.FindResource(report.Resource));
-        if (request is FenceNode { IsOff: true, Life: not null } word
-            && lab.Cluster.FindNode(word.Node) is { } target && !lab[target].HasPower)
+        if (request is FenceNode { IsOff: true, Life: not null } confirmation
+            && lab.Cluster.FindNode(confirmation.Node) is { } target && !lab[target].HasPower)
             lab.Truth.Fencing.Confirm(target);
         if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Ask(node, request, then);
-        else new LabCall(then).Ask(lab.Clients, node, request);
+        else new LabCall(then).Send(lab.Clients, node, request);
     }
 
     /// <summary>Returns a number that changes both when the node's daemon starts and when it ends.</summary>
-    public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);
+    public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].DaemonProcessId == 0 ? 1 : 0);
 
-    public bool IsHealthy(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;
+    public bool IsHealthy(NodeId node) => lab[node].DaemonProcessId != 0 && !lab[node].IsPaused;
 
     public bool HasBooted(NodeId node) => lab[node].HasPower;
 
     public bool IsStoreDamaged(NodeId node) => false;
 
-    public void KillAgent(NodeId node) => throw Impossible(Act.KillAgent);
+    public void KillAgent(NodeId node) => throw Unsupported(Act.KillAgent);
 
-    public Action AtOtherSites(RivalAct act) => throw Impossible(Act.OtherSites);
+    public Action AtOtherSites(RivalAct act) => throw Unsupported(Act.OtherSites);
 
-    public Action CopyCluster(CopyKind how) => throw Impossible(Act.CopyCluster);
+    public Action CopyCluster(CopyKind how) => throw Unsupported(Act.CopyCluster);
 
     public Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault) =>
-        throw Impossible(Act.BreakDatabase);
+        throw Unsupported(Act.BreakDatabase);
 
-    public void OrderDatabase(int resource, DatabaseGoal? goal) => throw Impossible(Act.OrderDatabase);
+    public void OrderDatabase(int resource, DatabaseGoal? goal) => throw Unsupported(Act.OrderDatabase);
 
-    public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
+    public void Suspend(NodeId node) => throw Unsupported(Act.SuspendMachine);
 
-    public void Wake(NodeId node) => throw Impossible(Act.SuspendMachine);
+    public void Wake(NodeId node) => throw Unsupported(Act.SuspendMachine);
 
-    public void Slow(NodeId node, SpanDistribution? takes) => throw Impossible(Act.SlowMachine);
+    public void Slow(NodeId node, SpanDistribution? takes) => throw Unsupported(Act.SlowMachine);
 
-    public void SetClock(NodeId node, TimeSpan by) => throw Impossible(Act.SetClock);
+    public void SetClock(NodeId node, TimeSpan by) => throw Unsupported(Act.SetClock);
 
-    public long DriftClock(NodeId node, long ppm) => throw Impossible(Act.DriftClock);
+    public long DriftClock(NodeId node, long ppm) => throw Unsupported(Act.DriftClock);
 
-    public void FreezeClock(NodeId node) => throw Impossible(Act.FreezeClock);
+    public void FreezeClock(NodeId node) => throw Unsupported(Act.FreezeClock);
 
-    public void ThawClock(NodeId node) => throw Impossible(Act.FreezeClock);
+    public void ThawClock(NodeId node) => throw Unsupported(Act.FreezeClock);
 
-    public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes) => throw Impossible(Act.SlowDisk);
+    public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes) => throw Unsupported(Act.SlowDisk);
 
-    public void Upgrade(NodeId node) => lab[node].Installed = lab.Upgraded;
+    public void Upgrade(NodeId node) => lab[node].Installed = lab.UpgradeTarget;
 
     /// <summary>
     /// Returns the error for an action that the lab cannot do. <see cref="LabLimits.Of"/> should have refused the
     /// scenario before the run.
     /// </summary>
-    private static InvariantViolation Impossible(Act act) => new($"the lab was asked for {act}, which it cannot do");
+    private static InvariantViolation Unsupported(Act act) => new($"the lab was asked for {act}, which it cannot do");
 }

@@ -11,20 +11,20 @@ namespace Ocf.Lab;
 /// <summary>
 /// Installs the agents of a lab. The resource agents are Debian's unmodified <c>Dummy</c> and <c>Stateful</c>, which
 /// keep a state file on the node where they run. Each is wrapped by a shell script that appends every action and its
-/// result to <see cref="WitnessLog"/>, which all nodes share, and injects the failures that a scenario asks for. In a
+/// result to <see cref="ActionLog"/>, which all nodes share, and injects the failures that a scenario asks for. In a
 /// comparison of stacks the wrapper runs <c>recorder.sh</c> instead.
 /// </summary>
 internal sealed class LabAgents
 {
     private const string Provider = "ocf:heartbeat:";
-    private const string WithoutRoles = "Dummy";
-    private const string WithRoles = "Stateful";
-    private const string Recorder = "Recorder";
+    private const string PlainAgent = "Dummy";
+    private const string PromotableAgent = "Stateful";
+    private const string RecorderAgent = "Recorder";
     private const string StateFolder = "/run/resource-agents";
 
     private readonly LabCluster _lab;
     private readonly string _folder;
-    private int _tokens;
+    private int _faultFileCount;
 
     public LabAgents(LabCluster lab, string folder, LabStack stack)
     {
@@ -33,19 +33,21 @@ internal sealed class LabAgents
         var agents = Path.Combine(Root, "resource.d/heartbeat");
         Directory.CreateDirectory(agents);
         Directory.CreateDirectory(FenceFolder);
-        Directory.CreateDirectory(Faults);
+        Directory.CreateDirectory(FaultFolder);
         File.CreateSymbolicLink(Path.Combine(Root, "lib"), "/usr/lib/ocf/lib");
         // Under Pacemaker the wrappers are mounted over the real agents, which pacemaker-node.sh keeps in /run.
-        var real = stack == LabStack.Pacemaker ? "/run/heartbeat" : "/usr/lib/ocf/resource.d/heartbeat";
-        foreach (var agent in (string[])[WithoutRoles, WithRoles])
+        var realAgentFolder = stack == LabStack.Pacemaker ? "/run/heartbeat" : "/usr/lib/ocf/resource.d/heartbeat";
+        foreach (var agent in (string[])[PlainAgent, PromotableAgent])
             LabScripts.Install(
-                Path.Combine(agents, agent), Witness($"serve() {{ OCF_ROOT=/usr/lib/ocf {real}/{agent} $action; }}"));
+                Path.Combine(agents, agent),
+                CreateWrapperScript($"serve() {{ OCF_ROOT=/usr/lib/ocf {realAgentFolder}/{agent} $action; }}"));
         LabScripts.Install(
-            Path.Combine(agents, Recorder), Witness($"calls={CallLog}\n{LabScripts.Embedded("recorder.sh")}"));
+            Path.Combine(agents, RecorderAgent),
+            CreateWrapperScript($"calls={CallLog}\n{LabScripts.ReadEmbedded("recorder.sh")}"));
         // A scenario can replace the agent of a resource, so each also exists under a second name.
         foreach (var agent in Directory.GetFiles(agents)) File.Copy(agent, agent + Aliases.Replaced);
-        LabScripts.Install(Path.Combine(FenceFolder, "fence_ocf_lab"), LabScripts.Embedded("fence_ocf_lab.pl"));
-        File.WriteAllText(WitnessLog, "");
+        LabScripts.Install(Path.Combine(FenceFolder, "fence_ocf_lab"), LabScripts.ReadEmbedded("fence_ocf_lab.pl"));
+        File.WriteAllText(ActionLog, "");
     }
 
     /// <summary>OCF_ROOT of the nodes.</summary>
@@ -56,18 +58,18 @@ internal sealed class LabAgents
     public string SwitchSocket => Path.Combine(_folder, "switch.sock");
 
     /// <summary>The log of agent actions on all nodes. It has nothing to do with a quorum witness.</summary>
-    public string WitnessLog => Path.Combine(_folder, "witness");
+    public string ActionLog => Path.Combine(_folder, "witness");
 
     public string CallLog => Path.Combine(_folder, "calls");
 
     /// <summary>The folder of injected faults. Each is a file that the wrapper script looks for.</summary>
-    private string Faults => Path.Combine(_folder, "faults");
+    private string FaultFolder => Path.Combine(_folder, "faults");
 
     /// <summary>Returns the name of the agent that runs for a resource in the lab.</summary>
-    public static string RealOf(Resource resource, bool records = false)
+    public static string GetAgentName(Resource resource, bool isRecording = false)
     {
-        if (records) return Provider + Recorder;
-        return Provider + (resource.IsPromotable ? WithRoles : WithoutRoles);
+        if (isRecording) return Provider + RecorderAgent;
+        return Provider + (resource.IsPromotable ? PromotableAgent : PlainAgent);
     }
 
     /// <summary>Whether an instance is promoted, by its state file inside the machine.</summary>
@@ -90,18 +92,18 @@ internal sealed class LabAgents
     /// </summary>
     public static void SetRole(string stateFile, bool isPromoted)
     {
-        var draft = $"{Path.GetDirectoryName(stateFile)}/by-hand";
-        File.WriteAllText(draft, isPromoted ? "master\n" : "slave\n");
-        File.Move(draft, stateFile, overwrite: true);
+        var temporaryFile = $"{Path.GetDirectoryName(stateFile)}/by-hand";
+        File.WriteAllText(temporaryFile, isPromoted ? "master\n" : "slave\n");
+        File.Move(temporaryFile, stateFile, overwrite: true);
     }
 
     /// <summary>
     /// Returns the path of a resource's state file inside the machine. The name includes a hash of the scenario's
     /// parameters, so an agent that is called with other parameters does not find the instance.
     /// </summary>
-    public static string StateFile(Resource resource, bool records)
+    public static string StateFile(Resource resource, bool isRecording)
     {
-        var parameters = resource.Parameters.Where(each => !records || !IsReloadable(each)).ToList();
+        var parameters = resource.Parameters.Where(each => !isRecording || !IsReloadable(each)).ToList();
         if (resource.Instance is not null || parameters.Count == 0) return $"{StateFolder}/lab-{resource.Id}.state";
         var text = string.Concat(parameters.OrderBy(each => each.Key, StringComparer.Ordinal));
         var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
@@ -126,7 +128,7 @@ internal sealed class LabAgents
     {
         try
         {
-            var folder = node.Inside(StateFolder);
+            var folder = node.ToHostPath(StateFolder);
             return node.HasPower && Directory.Exists(folder)
                 ? Directory.GetFiles(folder, $"lab-{resource.Id}.state*")
                 : [];
@@ -141,26 +143,26 @@ internal sealed class LabAgents
     /// <summary>
     /// Injects a fault into the next agent actions on these nodes. Returns an action that removes the fault.
     /// </summary>
-    public Action Break(NodeSet nodes, AgentFault fault)
+    public Action InjectFault(NodeSet nodes, AgentFault fault)
     {
         var action = fault.Action.Word();
-        var how = fault.How switch
+        var faultWord = fault.How switch
         {
             ResourceFaultKind.Hang => "hang",
             ResourceFaultKind.Slow => "slow",
             ResourceFaultKind.Partial => "partial",
             _ => "exit",
         };
-        var kind = fault.Remaining is null ? "always" : "once";
+        var recurrence = fault.Remaining is null ? "always" : "once";
         var files = new List<string>();
         foreach (var node in nodes)
         for (var i = 0; i < (fault.Remaining ?? 1); i++)
         {
             var subject = $"{_lab.Cluster.NameOf(node)}.{_lab.Cluster.Resources[fault.Resource].Id}";
-            var path = Path.Combine(Faults, $"{subject}.{action}.{kind}{_tokens++}");
+            var path = Path.Combine(FaultFolder, $"{subject}.{action}.{recurrence}{_faultFileCount++}");
             var duration = _lab.RandomSource.DrawTime(fault.Takes);
             var seconds = duration.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
-            File.WriteAllText(path, $"{how} {fault.ExitCode} {seconds}\n");
+            File.WriteAllText(path, $"{faultWord} {fault.ExitCode} {seconds}\n");
             files.Add(path);
         }
 
@@ -169,18 +171,18 @@ internal sealed class LabAgents
 
     /// <summary>Returns the wrapper script for an agent.</summary>
     /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
-    private string Witness(string agent) => $"""
+    private string CreateWrapperScript(string agent) => $"""
         #!/bin/sh
         read -r node < /proc/sys/kernel/hostname
         say() {"{"}
             case $action in monitor | meta-data) return ;; esac
-            echo "$node $resource $action $1" >> {WitnessLog}
+            echo "$node $resource $action $1" >> {ActionLog}
         {"}"}
         # The state file has the id of the scenario, also after a rename.
         action=$1 resource=${"{"}OCF_RESKEY_state#{StateFolder}/lab-{"}"}
         resource=${"{"}resource%.state*{"}"}
         {agent}
-        for token in {Faults}/$node.$resource.$action.*; do
+        for token in {FaultFolder}/$node.$resource.$action.*; do
             [ -e "$token" ] || continue
             read -r how code takes < "$token"
             case $token in *.once*) rm "$token" 2> /dev/null || continue ;; esac

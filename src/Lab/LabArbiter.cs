@@ -11,15 +11,16 @@ internal sealed class LabArbiter
     private readonly LabShell _shell;
     private readonly string _folder;
     private Task _ended = Task.CompletedTask;
-    private int _process;
+    private int _processId;
 
     public LabArbiter(LabShell shell, string folder, int port, ClusterKey key)
     {
         _shell = shell;
         _folder = folder;
         Directory.CreateDirectory(folder);
-        new Admissions(Path.Combine(folder, "clusters")).Set(key.Name, TlsIdentity.Of(key).Fingerprint);
-        Address = new ArbiterAddress(LabNetwork.ArbiterHost, port, ArbiterProcess.IdentityIn(folder).Fingerprint);
+        new Admissions(Path.Combine(folder, "clusters")).SetKeys(key.Name, TlsIdentity.FromClusterKey(key).Fingerprint);
+        Address =
+            new ArbiterAddress(LabNetwork.ArbiterHost, port, ArbiterProcess.LoadOrCreateIdentity(folder).Fingerprint);
         shell.Run($"ip addr replace {Address.Host}/24 dev lab0");
     }
 
@@ -29,12 +30,12 @@ internal sealed class LabArbiter
     public void Run(bool isPaused)
     {
         if (_ended.IsCompleted) Start();
-        _ = Libc.Signal(_process, isPaused ? Libc.Stop : Libc.Continue);
+        _ = Libc.Signal(_processId, isPaused ? Libc.Stop : Libc.Continue);
     }
 
     public void Kill()
     {
-        if (!_ended.IsCompleted) _ = Libc.Signal(_process, Libc.Kill);
+        if (!_ended.IsCompleted) _ = Libc.Signal(_processId, Libc.Kill);
         _ended.Wait();
     }
 
@@ -54,14 +55,14 @@ internal sealed class LabArbiter
         File.Delete(pidFile);
         _ended = ended.Task;
         _shell.Start(
-            $"echo $$ > {pidFile}; exec {LabProgram.Ours.ForShell} arbiter run --data {_folder} "
+            $"echo $$ > {pidFile}; exec {LabProgram.Current.QuotedCommand} arbiter run --data {_folder} "
             + $"--address {Address.Host} --port {Address.Port} 2>> {_folder}/log",
             _ => ended.SetResult());
         // Poll every millisecond until the shell has written its process id.
         while (true)
         {
-            _process = LabNode.ReadPidFile(pidFile);
-            if (_process != 0) return;
+            _processId = LabNode.ReadPidFile(pidFile);
+            if (_processId != 0) return;
             if (_ended.Wait(1)) throw new IOException("the arbiter does not start");
         }
     }

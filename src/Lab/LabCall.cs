@@ -4,12 +4,12 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>One request of a client to a real node, with its one answer.</summary>
-/// <param name="then">Receives the answer, or null if none will come.</param>
-internal sealed class LabCall(Action<ClientAnswer?> then) : IClient
+/// <param name="onAnswer">Receives the answer, or null if none will come.</param>
+internal sealed class LabCall(Action<ClientAnswer?> onAnswer) : IClient
 {
     private IClientLink? _link;
 
-    public void Ask(LabClients clients, NodeId node, ClientRequest request)
+    public void Send(LabClients clients, NodeId node, ClientRequest request)
     {
         _link = clients.Connect(node, this);
         _link.Ask(call: 1, request);
@@ -18,8 +18,8 @@ internal sealed class LabCall(Action<ClientAnswer?> then) : IClient
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         _link?.Close();
-        then(answer);
+        onAnswer(answer);
     }
 
-    public void Ended() => then(null);
+    public void Ended() => onAnswer(null);
 }

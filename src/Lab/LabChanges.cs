@@ -18,12 +18,12 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>The newest change that waits to be applied.</summary>
-    private Wish? _wanted;
+    private Wish? _pending;
 
-    private bool _runs;
+    private bool _isCommandRunning;
 
     /// <summary>The index of the group that the last applied change removed, if any.</summary>
-    private int? _removed;
+    private int? _removedGroup;
 
     /// <summary>Whether a change is waiting or being applied.</summary>
     public bool IsBusy { get; private set; }
@@ -35,8 +35,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is { Attempts: 0 }) lab.Report(node: null, CommandStory.FileReplaced);
-        _wanted = new Wish(edited, change, Attempts: 0);
+        if (_pending is { Attempts: 0 }) lab.Report(node: null, CommandStory.FileReplaced);
+        _pending = new Wish(edited, change, Attempts: 0);
         if (!IsBusy) StartNextChange();
     }
 
@@ -44,46 +44,46 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// <returns>False if none is running.</returns>
     public bool Kill()
     {
-        if (!_runs || !File.Exists(PidFile)) return false;
+        if (!_isCommandRunning || !File.Exists(PidFile)) return false;
         return int.TryParse(File.ReadAllText(PidFile), out var process) && Libc.Signal(process, Libc.Kill) == 0;
     }
 
     /// <summary>
     /// Returns a comment that pads the file of a long change. It is random, so that compression does not remove it.
     /// </summary>
-    private static string Comment(ClusterChange change) =>
+    private static string CreatePadding(ClusterChange change) =>
         change.IsLong ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.Length / 4 * 3))}\n" : "";
 
     private void StartNextChange()
     {
-        IsBusy = _wanted is not null;
-        if (IsBusy) lab.Loop.When(() => FindContactNode() is not null, Run);
+        IsBusy = _pending is not null;
+        if (IsBusy) lab.Loop.When(() => FindContactNode() is not null, RunPendingChange);
     }
 
     private LabNode? FindContactNode() => lab.Nodes.FirstOrDefault(
         node => lab.Cluster.MemberNodes.Contains(node.Id) && lab.Truth.OwesAnswers(node.Id));
 
-    private void Run()
+    private void RunPendingChange()
     {
-        if (_wanted is not { } intent || FindContactNode() is not { } speaker) return;
-        _wanted = null;
+        if (_pending is not { } pending || FindContactNode() is not { } contactNode) return;
+        _pending = null;
         var file = Path.Combine(folder, "next.yaml");
-        var next = lab.Deploy(intent.Edited, intent.Change);
-        File.WriteAllText(file, LabClusterFile.Write(next) + Comment(intent.Change));
+        var deployed = lab.Deploy(pending.Edited, pending.Change);
+        File.WriteAllText(file, LabClusterFile.Write(deployed) + CreatePadding(pending.Change));
         File.Delete(PidFile);
-        _runs = true;
-        var command = lab.Pacemaker?.CommandToApply(next, speaker)
-            ?? $"{LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}";
-        shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(intent, result)));
+        _isCommandRunning = true;
+        var command = lab.Pacemaker?.CommandToApply(deployed, contactNode)
+            ?? $"{LabProgram.Current.QuotedCommand} {Command} {file} --socket {contactNode.ControlSocket}";
+        shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(pending, result)));
     }
 
-    private void OnEnded(Wish intent, ChildResult result)
+    private void OnEnded(Wish pending, ChildResult result)
     {
-        _runs = false;
+        _isCommandRunning = false;
         if (result.End == ChildEnd.Signalled)
         {
             // The command prints the difference only after the cluster has committed the change.
-            if (result.Output != "") JudgeBy(intent);
+            if (result.Output != "") UpdateExpectations(pending);
             StartNextChange();
             return;
         }
@@ -92,19 +92,20 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             || result is { End: ChildEnd.Exited, Code: 0 };
         if (isApplied)
         {
-            JudgeBy(intent);
+            UpdateExpectations(pending);
             lab.Report(node: null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
             StartNextChange();
             return;
         }
 
-        var why = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
+        var reason = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
-        lab.Report(node: null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
+        lab.Report(
+            node: null, isRefused ? CommandStory.NoEffect(Command, reason) : CommandStory.InDoubt(Command, reason));
         // Retry, unless a newer change is waiting by now.
-        if (intent.Attempts + 1 < MaxAttempts) _wanted ??= intent with { Attempts = intent.Attempts + 1 };
-        else Failure = $"a change of the configuration was not applied: {why}";
+        if (pending.Attempts + 1 < MaxAttempts) _pending ??= pending with { Attempts = pending.Attempts + 1 };
+        else Failure = $"a change of the configuration was not applied: {reason}";
         lab.Loop.After(RetryDelay, StartNextChange);
     }
 
@@ -112,16 +113,18 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// Updates what the checkers expect after a change was applied. <c>LabTruth</c> keeps the scenario's indexes, so a
     /// removed group counts as disabled, and as enabled again when a later change brings it back.
     /// </summary>
-    private void JudgeBy(Wish intent)
+    private void UpdateExpectations(Wish pending)
     {
-        lab.Deployed = lab.Deploy(intent.Edited, intent.Change);
-        var judged = intent.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
-        lab.Cluster = judged.AppliedTo(intent.Edited);
-        if (_removed is { } back && lab.Cluster.Groups[back].Started)
-            lab.Truth.Intents.Add(OperatorAction.Enable, node: default, back, overtakes: false);
-        _removed = intent.Change.Removed;
-        lab.Truth.HasDeletedResource = _removed is not null;
-        if (_removed is { } gone) lab.Truth.Intents.Add(OperatorAction.Disable, node: default, gone, overtakes: false);
+        lab.Deployed = lab.Deploy(pending.Edited, pending.Change);
+        var indexPreservingChange =
+            pending.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
+        lab.Cluster = indexPreservingChange.AppliedTo(pending.Edited);
+        if (_removedGroup is { } previouslyRemoved && lab.Cluster.Groups[previouslyRemoved].Started)
+            lab.Truth.Intents.Add(OperatorAction.Enable, node: default, previouslyRemoved, overtakes: false);
+        _removedGroup = pending.Change.Removed;
+        lab.Truth.HasDeletedResource = _removedGroup is not null;
+        if (_removedGroup is { } removedGroup)
+            lab.Truth.Intents.Add(OperatorAction.Disable, node: default, removedGroup, overtakes: false);
     }
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];

@@ -11,15 +11,15 @@ namespace Ocf.Lab;
 internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 {
     private readonly List<LabLink> _links = [];
-    private ulong _sessions;
+    private ulong _lastSession;
 
     /// <summary>The clients' requests and answers, as events for the record of the run.</summary>
-    public List<RaisedEvent> Talk { get; } = [];
+    public List<RaisedEvent> ClientEvents { get; } = [];
 
     public SortedDictionary<string, List<EntryHolder>> Holders { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Describes the first incorrect answer that a client received, or is null if there was none.</summary>
-    public string? Offence { get; private set; }
+    public string? FirstWrongAnswer { get; private set; }
 
     public ClusterConfiguration Cluster => lab.Cluster;
 
@@ -38,13 +38,13 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public IClientLink Connect(NodeId node, IClient client)
     {
-        var link = new LabLink(lab[node], ++_sessions, client, ReportWrongAnswer);
+        var link = new LabLink(lab[node], ++_lastSession, client, ReportWrongAnswer);
         link.Open();
         _links.Add(link);
         return link;
     }
 
-    public void Note(NodeId node, ProgramTalked talked) => Talk.Add(new RaisedEvent(node, talked));
+    public void Note(NodeId node, ProgramTalked talked) => ClientEvents.Add(new RaisedEvent(node, talked));
 
     public List<EntryHolder> HoldersOf(string key)
     {
@@ -54,7 +54,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
         return holders;
     }
 
-    public void ReportWrongAnswer(string offence) => Offence ??= offence;
+    public void ReportWrongAnswer(string offence) => FirstWrongAnswer ??= offence;
 
     /// <summary>A real run has no trace.</summary>
     public void Trace(string line)
@@ -66,11 +66,11 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
     /// is drained. Otherwise a new leader could appear to overlap the previous one, although that one's node had
     /// notified it in time.
     /// </summary>
-    public bool Check()
+    public bool DeliverAnswers()
     {
         var rounds = 0;
         // Count() polls every link, where Any() would stop early. Poll a copy, because a client may connect meanwhile.
-        while (_links.ToArray().Count(link => link.Check()) > 0) rounds++;
+        while (_links.ToArray().Count(link => link.DeliverAnswers()) > 0) rounds++;
         _links.RemoveAll(link => link.IsClosed);
         return rounds > 0;
     }

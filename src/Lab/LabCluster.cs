@@ -14,19 +14,19 @@ internal sealed class LabCluster : IDisposable
 {
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromMinutes(3);
 
-    private readonly ChildRunner _children = new(adopts: true);
-    private readonly CancellationTokenSource _ending = new();
-    private readonly LabSwitch _switch;
+    private readonly ChildRunner _children = new(adoptsOrphans: true);
+    private readonly CancellationTokenSource _shutdown = new();
+    private readonly LabSwitchServer _switch;
     private readonly string _folder;
     private readonly Action<NodeId?, Happening> _report;
 
     public LabCluster(
-        Scenario scenario, string folder, ulong seed, Func<int, bool> stepDone, Action<NodeId?, Happening> report,
-        LabStack stack, bool records = false)
+        Scenario scenario, string folder, ulong seed, Func<int, bool> isStepDone, Action<NodeId?, Happening> report,
+        LabStack stack, bool isRecording = false)
     {
-        Records = records;
+        IsRecording = isRecording;
         // Comparisons poll less often, because many run at once and a log records the order of their calls.
-        Loop = new LabLoop(TimeSpan.FromMilliseconds(records ? 50 : 4));
+        Loop = new LabLoop(TimeSpan.FromMilliseconds(isRecording ? 50 : 4));
         Cluster = scenario.Cluster;
         _folder = folder;
         _report = report;
@@ -35,34 +35,35 @@ internal sealed class LabCluster : IDisposable
         var shell = new LabShell(_children);
         Agents = new LabAgents(this, folder, stack);
         Calls = new CallLog(this);
-        Rest = new LabRest(this);
+        Rest = new LabRestTracker(this);
         Network = new LabNetwork(shell, Cluster, scenario.Network, OnCablesChanged);
-        var installed = LabProgram.FirstOf(scenario);
-        Upgraded = LabProgram.Ours with { NewestLevel = Upgrade.LevelsOf(scenario).Newest };
+        var installed = LabProgram.InitialFor(scenario);
+        UpgradeTarget = LabProgram.Current with { NewestLevel = Upgrade.LevelsOf(scenario).Newest };
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
             new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed)
         {
             // A script starts corosync and pacemakerd, and that starts the other daemons.
             DaemonDepth = stack == LabStack.Pacemaker ? 2 : 0,
         })];
-        Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
-        Operator = new LabOperator(this, _ending.Token);
+        Truth = new LabTruth(this, Agents.ActionLog, isStepDone);
+        Operator = new LabOperator(this, _shutdown.Token);
         Changes = new LabChanges(this, shell, folder);
         Recovery = new LabRecovery(this, shell, folder);
         Clients = new LabClients(this);
         Switches = new LabSwitches(this, scenario);
-        _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
-        var key = Path.Combine(folder, "key");
-        ClusterKey.Create(key);
-        Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(key, LabClusterFile.NameOf(Cluster)));
+        _switch = new LabSwitchServer(Agents.SwitchSocket, Switches.HandleAsync);
+        var keyFile = Path.Combine(folder, "key");
+        ClusterKey.Create(keyFile);
+        Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(keyFile, LabClusterFile.NameOf(Cluster)));
         Deployed = Deploy(Cluster, new ClusterChange());
         // Start with all resources stopped. Otherwise a node that boots a moment late would get no resources, and under
         // only one of the stacks.
-        if (records && stack == LabStack.Ocf)
+        if (isRecording && stack == LabStack.Ocf)
             Deployed = Deployed with { Properties = Deployed.Properties with { StopAllResources = true } };
         Pacemaker = stack == LabStack.Pacemaker ? new PacemakerStack(this, shell, folder) : null;
         File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Deployed));
-        foreach (var node in Nodes) File.Copy(Path.Combine(folder, "cluster.yaml"), FileOf(node), overwrite: true);
+        foreach (var node in Nodes)
+            File.Copy(Path.Combine(folder, "cluster.yaml"), ClusterFileOf(node), overwrite: true);
         foreach (var node in Nodes) node.DaemonEnded += ended => Loop.Post(() => OnDaemonEnded(ended));
     }
 
@@ -76,11 +77,11 @@ internal sealed class LabCluster : IDisposable
     public PacemakerStack? Pacemaker { get; }
 
     /// <summary>Whether the agents record their calls, for a comparison of stacks.</summary>
-    public bool Records { get; }
+    public bool IsRecording { get; }
 
     public CallLog Calls { get; }
 
-    public LabRest Rest { get; }
+    public LabRestTracker Rest { get; }
 
     public LogFormat LogFormat { get; init; }
 
@@ -94,7 +95,7 @@ internal sealed class LabCluster : IDisposable
     public RandomSource RandomSource { get; }
 
     /// <summary>What the verb <c>upgrade</c> installs.</summary>
-    public LabProgram Upgraded { get; }
+    public LabProgram UpgradeTarget { get; }
 
     public LabAgents Agents { get; }
 
@@ -119,30 +120,30 @@ internal sealed class LabCluster : IDisposable
     public LabNode this[NodeId node] => Nodes[node.Index];
 
     /// <summary>Reports an event of the run, about a node or, if that is null, about the cluster.</summary>
-    public void Report(NodeId? node, Happening what)
+    public void Report(NodeId? node, Happening labEvent)
     {
         Rest.Disturb();
-        _report(node, what);
+        _report(node, labEvent);
     }
 
     /// <summary>Returns the configuration for the nodes after a change, with the lab's addresses and agents.</summary>
     public ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change)
     {
-        var deployed = LabClusterFile.Deploy(edited, change, Records);
-        return deployed with { Quorum = Witnesses.Provide(deployed.Quorum) };
+        var deployed = LabClusterFile.Deploy(edited, change, IsRecording);
+        return deployed with { Quorum = Witnesses.SubstituteWitnesses(deployed.Quorum) };
     }
 
-    public string StateFileOf(int resource) => LabAgents.StateFile(Cluster.Resources[resource], Records);
+    public string StateFileOf(int resource) => LabAgents.StateFile(Cluster.Resources[resource], IsRecording);
 
     /// <summary>Powers all machines on. Under Pacemaker and in a comparison, waits until all have joined.</summary>
     public void Boot()
     {
         Loop.RestartClock();
         foreach (var node in Nodes) PowerOn(node.Id);
-        if (Records || Pacemaker is not null)
+        if (IsRecording || Pacemaker is not null)
         {
-            Loop.Run(() => Rest.IsAtRest || HasEnded() || Loop.Now > JoinTimeout, Check, Truth.Observed);
-            if (!Rest.IsAtRest || HasEnded())
+            Loop.Run(() => Rest.IsAtRest || IsAnyDaemonDown() || Loop.Now > JoinTimeout, Check, Truth.Observed);
+            if (!Rest.IsAtRest || IsAnyDaemonDown())
                 throw new IOException("the nodes have formed no cluster; --logs DIR keeps their logs");
             if (Pacemaker is not null) Pacemaker.Configure();
             else Changes.Apply(Cluster, new ClusterChange());
@@ -151,13 +152,13 @@ internal sealed class LabCluster : IDisposable
 
         Loop.RestartClock();
 
-        bool HasEnded() => Nodes.Any(node => node.Daemon == 0);
+        bool IsAnyDaemonDown() => Nodes.Any(node => node.DaemonProcessId == 0);
     }
 
     /// <summary>Checks the machines; true if anything has changed.</summary>
     public bool Check()
     {
-        if (!Records && Pacemaker is null) return Truth.Check();
+        if (!IsRecording && Pacemaker is null) return Truth.Check();
         Calls.Check();
         // Use | and not ||, because every check must run.
         return (Pacemaker?.Check() ?? false) | Truth.Check() | Rest.Check();
@@ -171,23 +172,23 @@ internal sealed class LabCluster : IDisposable
         var node = this[id];
         if (node.HasPower) return;
         node.PowerOn();
-        Truth.Powered(id, on: true);
+        Truth.RecordPower(id, isOn: true);
         Report(id, new PowerChanged(IsOn: true, "is powered on"));
         StartDaemon(node);
     }
 
-    public void CutPower(NodeId id, string why)
+    public void CutPower(NodeId id, string reason)
     {
         var node = this[id];
         if (!node.HasPower) return;
         node.PowerOff();
-        Truth.Powered(id, on: false);
-        Report(node.Id, new PowerChanged(IsOn: false, why));
+        Truth.RecordPower(id, isOn: false);
+        Report(node.Id, new PowerChanged(IsOn: false, reason));
     }
 
     public void Dispose()
     {
-        _ending.Cancel();
+        _shutdown.Cancel();
         _switch.Dispose();
         Clients.Dispose();
         foreach (var node in Nodes) node.PowerOff();
@@ -196,7 +197,7 @@ internal sealed class LabCluster : IDisposable
 
     public void StartDaemon(LabNode node)
     {
-        if (!node.HasPower || node.Daemon != 0) return;
+        if (!node.HasPower || node.DaemonProcessId != 0) return;
         File.Delete(node.ControlSocket);
         if (Pacemaker is not null)
         {
@@ -204,19 +205,19 @@ internal sealed class LabCluster : IDisposable
         }
         else
         {
-            var arguments = $"node run --config {FileOf(node)} --node {node.Name} " +
-                $"--data {node.Disk} --socket {node.ControlSocket} " +
+            var arguments = $"node run --config {ClusterFileOf(node)} --node {node.Name} " +
+                $"--data {node.DataDirectory} --socket {node.ControlSocket} " +
                 $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}";
             node.StartDaemon(node.Installed.NodeCommand(arguments));
         }
 
         Truth.MarkHealthy(node.Id);
-        Report(node.Id, new DaemonChanged(IsRunning: true, $"starts its cluster process{node.Runs.Remark}"));
+        Report(node.Id, new DaemonChanged(IsRunning: true, $"starts its cluster process{node.RunningProgram.Remark}"));
         if (Pacemaker is null) _ = WatchAsync(node, node.Incarnation);
     }
 
     /// <summary>Returns a node's cluster file. Each has its own, because a node rewrites it after a change.</summary>
-    public string FileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
+    public string ClusterFileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
 
     private void OnCablesChanged()
     {
@@ -225,18 +226,18 @@ internal sealed class LabCluster : IDisposable
             var isConnected = true;
             foreach (var other in Cluster.AllNodes) isConnected &= Network.Cables.AreConnected(node.Id, other);
             if (!isConnected) Truth.MarkTroubled(node.Id);
-            else if (node.Daemon != 0 && !node.IsPaused) Truth.MarkHealthy(node.Id);
+            else if (node.DaemonProcessId != 0 && !node.IsPaused) Truth.MarkHealthy(node.Id);
         }
     }
 
     private void OnDaemonEnded(LabNode node)
     {
-        if (!node.HasPower || node.Daemon != 0) return;
-        Truth.DaemonEnded(node.Id);
+        if (!node.HasPower || node.DaemonProcessId != 0) return;
+        Truth.RecordDaemonEnded(node.Id);
         // A negative code means that the daemon has been started again, and that its end is not recorded yet.
         if (node.LastExitCode < 0) return;
-        var why = $"has its cluster process end with exit code {node.LastExitCode}";
-        Report(node.Id, new DaemonChanged(IsRunning: false, why));
+        var reason = $"has its cluster process end with exit code {node.LastExitCode}";
+        Report(node.Id, new DaemonChanged(IsRunning: false, reason));
     }
 
     /// <summary>
@@ -248,15 +249,15 @@ internal sealed class LabCluster : IDisposable
         {
             while (IsSameIncarnation())
             {
-                using var client = await ControlClient.ConnectAsync(node.ControlSocket, _ending.Token)
+                using var client = await ControlClient.ConnectAsync(node.ControlSocket, _shutdown.Token)
                     .ConfigureAwait(false);
                 if (client is null)
                 {
-                    await Task.Delay(10, _ending.Token).ConfigureAwait(false);
+                    await Task.Delay(10, _shutdown.Token).ConfigureAwait(false);
                     continue;
                 }
 
-                await foreach (var status in client.WatchAsync(_ending.Token).ConfigureAwait(false))
+                await foreach (var status in client.WatchAsync(_shutdown.Token).ConfigureAwait(false))
                     Loop.Post(() =>
                     {
                         if (IsSameIncarnation()) Truth.RecordReport(node.Id, status);
@@ -266,10 +267,10 @@ internal sealed class LabCluster : IDisposable
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
             // The connection has ended. Reconnect, unless the node or the lab has ended too.
-            if (!_ending.IsCancellationRequested && IsSameIncarnation())
+            if (!_shutdown.IsCancellationRequested && IsSameIncarnation())
                 await WatchAsync(node, incarnation).ConfigureAwait(false);
         }
 
-        bool IsSameIncarnation() => node.Incarnation == incarnation && node.Daemon != 0;
+        bool IsSameIncarnation() => node.Incarnation == incarnation && node.DaemonProcessId != 0;
     }
 }

@@ -13,12 +13,13 @@ internal static class LabClusterFile
     public static string Write(ClusterConfiguration deployed) => ClusterFileWriter.Write(deployed, "key");
 
     /// <summary>Applies the change to the cluster, and substitutes the addresses and agents of the lab.</summary>
-    /// <param name="records">Whether the recorder runs for each resource.</param>
-    public static ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change, bool records)
+    /// <param name="isRecording">Whether the recorder runs for each resource.</param>
+    public static ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change, bool isRecording)
     {
         var cluster = change.AppliedTo(edited with
         {
-            Groups = [.. edited.Groups.Select(group => records ? Recorded(group, edited) : Real(group))],
+            Groups = [.. edited.Groups
+                .Select(group => isRecording ? WithRecorderAgents(group, edited) : WithLabAgents(group))],
         });
         return cluster with
         {
@@ -41,11 +42,11 @@ internal static class LabClusterFile
         };
     }
 
-    private static ResourceGroup Recorded(ResourceGroup group, ClusterConfiguration cluster) => group with
+    private static ResourceGroup WithRecorderAgents(ResourceGroup group, ClusterConfiguration cluster) => group with
     {
         Members = [.. group.Members.Select(member => member with
         {
-            Agent = LabAgents.RealOf(member, records: true),
+            Agent = LabAgents.GetAgentName(member, isRecording: true),
             Process = ProcessOptions.None,
             Parameters = [.. RecorderParameters(member, cluster)],
         })],
@@ -54,13 +55,13 @@ internal static class LabClusterFile
     private static IEnumerable<KeyValuePair<string, string>> RecorderParameters(
         Resource resource, ClusterConfiguration cluster)
     {
-        yield return new("state", LabAgents.StateFile(resource, records: true));
+        yield return new("state", LabAgents.StateFile(resource, isRecording: true));
         if (resource.Parameters.Any(LabAgents.IsReloadable))
             yield return new("reloadable", string.Concat(resource.Parameters.Where(LabAgents.IsReloadable)));
         if (!resource.IsPromotable) yield break;
         // Without a configured score, earlier nodes get higher scores.
-        var same = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
-        string ScoreOf(int index) => same ?? $"{1000 * (cluster.Nodes.Count - index)}";
+        var configuredScore = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
+        string ScoreOf(int index) => configuredScore ?? $"{1000 * (cluster.Nodes.Count - index)}";
         yield return new("scores", string.Concat(cluster.Names.Select((node, i) => $",{node}:{ScoreOf(i)}")));
     }
 
@@ -68,25 +69,26 @@ internal static class LabClusterFile
     /// Substitutes the lab's agents in a group. For a unique clone it changes the pattern, because the file holds only
     /// that, and the node numbers the instances.
     /// </summary>
-    private static ResourceGroup Real(ResourceGroup group)
+    private static ResourceGroup WithLabAgents(ResourceGroup group)
     {
-        if (group.Instance is not { Owner: var clone } instance) return Real(group, suffix: "");
-        var real = instance with { Owner = clone with { Pattern = Real(clone.Pattern, "-${instance}") } };
-        return group with { Members = [.. group.Members.Select(member => member with { Instance = real })] };
+        if (group.Instance is not { Owner: var clone } instance) return WithLabAgents(group, suffix: "");
+        var labInstance =
+            instance with { Owner = clone with { Pattern = WithLabAgents(clone.Pattern, "-${instance}") } };
+        return group with { Members = [.. group.Members.Select(member => member with { Instance = labInstance })] };
     }
 
-    private static ResourceGroup Real(ResourceGroup group, string suffix) =>
-        group with { Members = [.. group.Members.Select(member => Real(member, suffix))] };
+    private static ResourceGroup WithLabAgents(ResourceGroup group, string suffix) =>
+        group with { Members = [.. group.Members.Select(member => WithLabAgents(member, suffix))] };
 
-    private static Resource Real(Resource resource, string suffix)
+    private static Resource WithLabAgents(Resource resource, string suffix)
     {
         // The suffix gives each instance of a unique clone its own state file.
         var stateOwner = suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] };
         return resource with
         {
-            Agent = LabAgents.RealOf(resource),
+            Agent = LabAgents.GetAgentName(resource),
             Process = ProcessOptions.None,
-            Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(stateOwner, records: false))],
+            Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(stateOwner, isRecording: false))],
         };
     }
 }

@@ -12,32 +12,32 @@ public sealed class LabFolder : IDisposable
     /// </summary>
     public const string Root = "/var/tmp/ocf-lab";
 
-    private const int Attempts = 10;
+    private const int MaxAttempts = 10;
 
-    private static int _created;
+    private static int _createdCount;
 
     private readonly FileStream _lock;
 
-    private LabFolder(string location, FileStream hold)
+    private LabFolder(string location, FileStream lockFile)
     {
         Location = location;
-        _lock = hold;
+        _lock = lockFile;
     }
 
     public string Location { get; }
 
     public static LabFolder Create()
     {
-        var number = Interlocked.Increment(ref _created);
+        var number = Interlocked.Increment(ref _createdCount);
         var location = Path.Combine(Root, $"{DateTimeOffset.UtcNow:yyyyMMddTHHmmss}.{number}-{Environment.ProcessId}");
 
         // Retry, because another run's cleanup may mistake the folder for a dead lab's before it is locked.
-        for (var attempt = 0; attempt < Attempts; attempt++)
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             Directory.CreateDirectory(location);
-            if (TryLock(location) is not { } hold) continue;
-            if (File.Exists(LockIn(location))) return new LabFolder(location, hold);
-            hold.Dispose();
+            if (TryLock(location) is not { } lockFile) continue;
+            if (File.Exists(LockPathIn(location))) return new LabFolder(location, lockFile);
+            lockFile.Dispose();
         }
 
         throw new IOException($"{location}: cannot lock it");
@@ -50,13 +50,13 @@ public sealed class LabFolder : IDisposable
         var removed = 0;
         foreach (var location in Directory.GetDirectories(Root))
         {
-            using var hold = TryLock(location);
-            if (hold is null) continue;
+            using var lockFile = TryLock(location);
+            if (lockFile is null) continue;
             Remove(location);
             removed++;
         }
 
-        RemoveIfEmpty();
+        RemoveRootIfEmpty();
         return removed;
     }
 
@@ -78,18 +78,19 @@ public sealed class LabFolder : IDisposable
     {
         Remove(Location);
         _lock.Dispose();
-        RemoveIfEmpty();
+        RemoveRootIfEmpty();
     }
 
-    private static string LockIn(string location) => Path.Combine(location, "lock");
+    private static string LockPathIn(string location) => Path.Combine(location, "lock");
 
     /// <summary>
     /// Removes a lab's folder. The lock file goes last, so that no other process starts to remove the folder too.
     /// </summary>
     private static void Remove(string location)
     {
-        foreach (var folder in Directory.GetDirectories(location)) Delete(folder);
-        foreach (var file in Directory.GetFiles(location).Where(file => file != LockIn(location))) File.Delete(file);
+        foreach (var folder in Directory.GetDirectories(location)) DeleteWithRetries(folder);
+        foreach (var file in Directory.GetFiles(location).Where(file => file != LockPathIn(location)))
+            File.Delete(file);
         try
         {
             Directory.Delete(location, recursive: true);
@@ -104,16 +105,16 @@ public sealed class LabFolder : IDisposable
     /// Deletes a folder, with retries. The nodes of an interrupted lab die a moment after it, and may create files
     /// until then.
     /// </summary>
-    private static void Delete(string folder, int attempt = 1)
+    private static void DeleteWithRetries(string folder, int attempt = 1)
     {
         try
         {
             Directory.Delete(folder, recursive: true);
         }
-        catch (IOException) when (attempt < Attempts)
+        catch (IOException) when (attempt < MaxAttempts)
         {
             Thread.Sleep(100 * attempt);
-            Delete(folder, attempt + 1);
+            DeleteWithRetries(folder, attempt + 1);
         }
     }
 
@@ -121,7 +122,7 @@ public sealed class LabFolder : IDisposable
     {
         try
         {
-            return new FileStream(LockIn(location), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return new FileStream(LockPathIn(location), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
         catch (IOException)
         {
@@ -129,7 +130,7 @@ public sealed class LabFolder : IDisposable
         }
     }
 
-    private static void RemoveIfEmpty()
+    private static void RemoveRootIfEmpty()
     {
         try
         {

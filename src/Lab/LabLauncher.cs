@@ -9,7 +9,7 @@ namespace Ocf.Lab;
 /// </summary>
 public static class LabLauncher
 {
-    private static readonly (string Tool, string Package)[] Needed =
+    private static readonly (string Tool, string Package)[] RequiredTools =
     [
         ("/usr/bin/unshare", "util-linux"), ("/usr/bin/setpriv", "util-linux"),
         ("/usr/bin/nsenter", "util-linux"), ("/usr/bin/perl", "perl-base"), ("/usr/sbin/ip", "iproute2"),
@@ -21,7 +21,7 @@ public static class LabLauncher
     {
         if (!OperatingSystem.IsLinux()) return "a lab needs Linux: its nodes live in namespaces";
         if (Libc.EffectiveUser() != 0) return "a lab makes network and process namespaces: run it as root (sudo)";
-        foreach (var (tool, package) in Needed)
+        foreach (var (tool, package) in RequiredTools)
             if (!File.Exists(tool))
                 return $"{tool} is missing; install it with: apt-get install {package}";
         return null;
@@ -40,9 +40,11 @@ public static class LabLauncher
             "--kill-child=SIGKILL", "--mount-proc", "--propagation", "private", InstalledPrograms.Testbed,
             .. arguments, folder.Location,
         ];
-        var process = 0;
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => End(context, process));
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, context => End(context, process));
+        var processId = 0;
+        using var terminate =
+            PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => KillLab(context, processId));
+        using var interrupt =
+            PosixSignalRegistration.Create(PosixSignal.SIGINT, context => KillLab(context, processId));
 
         // Spawn and wait on a dedicated thread, because the kernel kills the child when the thread that created it
         // ends.
@@ -50,8 +52,8 @@ public static class LabLauncher
         var thread = new Thread(() =>
         {
             // A negative result is an errno.
-            process = Spawn.Detached(Spec(command), descriptors: [0, 1, 2]);
-            ended.SetResult(process < 0 ? process : WaitFor(process));
+            processId = Spawn.StartDetached(CreateLaunch(command), descriptors: [0, 1, 2]);
+            ended.SetResult(processId < 0 ? processId : WaitForExitCode(processId));
         });
         thread.Start();
         var code = await ended.Task.ConfigureAwait(false);
@@ -60,7 +62,7 @@ public static class LabLauncher
         return code;
     }
 
-    private static Launch Spec(string[] command)
+    private static Launch CreateLaunch(string[] command)
     {
         var environment = new List<string> { "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" };
         foreach (var name in (ReadOnlySpan<string>)["DOTNET_ROOT", "TERM", "NO_COLOR", "HOME", "OCF_COMMAND"])
@@ -73,15 +75,15 @@ public static class LabLauncher
     /// Kills the lab on a signal. The lab has its own session, so Ctrl-C reaches only this process. Killing the process
     /// that created the namespaces kills process 1 inside them, and so everything else.
     /// </summary>
-    private static void End(PosixSignalContext context, int process)
+    private static void KillLab(PosixSignalContext context, int processId)
     {
         context.Cancel = true;
-        if (process > 0) _ = Libc.Signal(process, Libc.Kill);
+        if (processId > 0) _ = Libc.Signal(processId, Libc.Kill);
     }
 
-    private static int WaitFor(int process)
+    private static int WaitForExitCode(int processId)
     {
-        var status = ChildProcess.Collect(process).Status;
+        var status = ChildProcess.Reap(processId).Status;
         // Decode the wait status: the low seven bits are the fatal signal, if any, and the next byte the exit code.
         const int interrupted = 130;
         var wasKilled = (status & 0x7f) != 0;

@@ -12,77 +12,79 @@ public static class LabLimits
     private const string NotForReal = "cannot be done for real";
 
     /// <summary>A sentence for each part of the scenario that cannot be carried out here.</summary>
-    public static IReadOnlyList<string> Of(Scenario scenario) => Of(scenario, compares: false);
+    public static IReadOnlyList<string> Of(Scenario scenario) => Of(scenario, isComparison: false);
 
     /// <summary>
-    /// Like <see cref="Of(Scenario)"/>. A comparison of stacks (<paramref name="compares"/>) may also change groups.
+    /// Like <see cref="Of(Scenario)"/>. A comparison of stacks (<paramref name="isComparison"/>) may also change
+    /// groups.
     /// </summary>
-    internal static IReadOnlyList<string> Of(Scenario scenario, bool compares)
+    internal static IReadOnlyList<string> Of(Scenario scenario, bool isComparison)
     {
-        var refused = new List<string>();
-        CheckNetwork(scenario, refused);
-        CheckFencing(scenario, refused);
-        CheckResources(scenario, refused);
-        CheckSteps(scenario, compares, refused);
-        CheckWorkloads(scenario, refused);
-        return [.. refused.Distinct()];
+        var refusals = new List<string>();
+        CheckNetwork(scenario, refusals);
+        CheckFencing(scenario, refusals);
+        CheckResources(scenario, refusals);
+        CheckSteps(scenario, isComparison, refusals);
+        CheckWorkloads(scenario, refusals);
+        return [.. refusals.Distinct()];
     }
 
-    private static void CheckNetwork(Scenario scenario, List<string> refused)
+    private static void CheckNetwork(Scenario scenario, List<string> refusals)
     {
         var network = scenario.Network;
-        var netem = WhyNot(Act.ShapeLinks);
+        var shapingReason = WhyUnsupported(Act.ShapeLinks);
         // The lab can only drop packets, so all other properties of a link must have their defaults.
         if (network.Default with { Loss = default, DropLarger = 0 } != LinkQuality.Default)
-            refused.Add($"{scenario.FileName}:{network.Line}: 'default' of 'network' {NotForReal}: {netem}");
+            refusals.Add($"{scenario.FileName}:{network.Line}: 'default' of 'network' {NotForReal}: {shapingReason}");
         foreach (var rule in network.Links.Where(rule => ChangeLink.NeedsOf(rule.Change) == Act.ShapeLinks))
-            refused.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {netem}");
+            refusals.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {shapingReason}");
         if (scenario.Cluster.AllNodes != NodeSet.FirstNodes(scenario.Cluster.AllNodes.Count))
-            refused.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
+            refusals.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
         foreach (var router in scenario.Cluster.Properties.Routers.Where(router => router.Contains(':')))
-            refused.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
+            refusals.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
     }
 
-    private static void CheckFencing(Scenario scenario, List<string> refused)
+    private static void CheckFencing(Scenario scenario, List<string> refusals)
     {
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
-            refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
+            refusals.Add(
+                $"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
         foreach (var device in scenario.Cluster.Fencing)
             if (device.IsHeuristic || device.Agent == SimulatedCluster.UnfencingAgent)
-                refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: a lab has one agent for all devices");
+                refusals.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: a lab has one agent for all devices");
     }
 
-    private static void CheckResources(Scenario scenario, List<string> refused)
+    private static void CheckResources(Scenario scenario, List<string> refusals)
     {
         if (scenario.Cluster.ArbitratedTickets.Count > 0)
-            refused.Add($"{scenario.FileName}: 'tickets' {NotForReal}: {WhyNot(Act.OtherSites)}");
+            refusals.Add($"{scenario.FileName}: 'tickets' {NotForReal}: {WhyUnsupported(Act.OtherSites)}");
         foreach (var resource in scenario.Cluster.Resources)
             if (resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero)
-                refused.Add(
+                refusals.Add(
                     $"{scenario.FileName}: 'watch' of '{resource.Id}' {NotForReal}: the resources of a lab have no "
                     + "process that could end or send heartbeats");
         foreach (var (agent, _) in scenario.Agents.All.Where(each => each.Value.IsPrimaryUntilStopped))
-            refused.Add(
+            refusals.Add(
                 $"{scenario.FileName}: 'primary-until-stopped' of '{agent}' {NotForReal}: the agents of a lab demote");
         foreach (var group in scenario.Cluster.Groups)
             if (group.Instance?.Owner is { Network.Count: > 0 } bundle)
-                refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
+                refusals.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
     }
 
-    private static void CheckSteps(Scenario scenario, bool compares, List<string> refused)
+    private static void CheckSteps(Scenario scenario, bool isComparison, List<string> refusals)
     {
         foreach (var step in scenario.Steps)
             foreach (var transition in Transition.In(step.Trigger.When))
-                refused.Add(
+                refusals.Add(
                     $"{scenario.FileName}:{step.Line}: '{transition.Name}' {NotForReal}: a lab does not see each step "
                     + "of its nodes");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
-                foreach (var reason in ReasonsAgainst(verb, scenario, compares).OfType<string>())
-                    refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
+                foreach (var reason in ReasonsAgainst(verb, scenario, isComparison).OfType<string>())
+                    refusals.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
     }
 
-    private static void CheckWorkloads(Scenario scenario, List<string> refused)
+    private static void CheckWorkloads(Scenario scenario, List<string> refusals)
     {
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
         {
@@ -90,13 +92,13 @@ public static class LabLimits
             var reason = workload.Kind == WorkloadKind.KvRegister
                 ? "the agents of a lab serve no clients"
                 : $"clients of the kind {workload.Kind.Name} need a simulated node";
-            refused.Add(
+            refusals.Add(
                 $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: " + reason);
         }
     }
 
     /// <summary>Returns why the lab cannot do an action, or null if it can.</summary>
-    internal static string? WhyNot(Act act) => act switch
+    internal static string? WhyUnsupported(Act act) => act switch
     {
         Act.ShapeLinks => "delaying, doubling, reordering and corrupting packets and narrowing links need the kernel's "
             + "netem; only loss can be made here, of all packets or of large ones",
@@ -123,10 +125,10 @@ public static class LabLimits
     };
 
     /// <summary>Returns why the lab cannot do each action of a verb, with null for those that it can do.</summary>
-    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool compares)
+    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool isComparison)
     {
-        if (verb is FailWitness fail) return [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)];
-        if (verb is Reconfigure { Change.Tickets: not null }) return [WhyNot(Act.OtherSites)];
-        return verb.Needs.Where(act => !compares || act != Act.ChangeGroups).Select(WhyNot);
+        if (verb is FailWitness fail) return [LabWitnesses.WhyUnsupported(fail.Fault, scenario.Cluster)];
+        if (verb is Reconfigure { Change.Tickets: not null }) return [WhyUnsupported(Act.OtherSites)];
+        return verb.Needs.Where(act => !isComparison || act != Act.ChangeGroups).Select(WhyUnsupported);
     }
 }

@@ -9,13 +9,14 @@ namespace Ocf.Lab;
 /// <summary>
 /// A client's connection to a real node. All its I/O is non-blocking, because the node may be frozen.
 /// </summary>
-/// <param name="blame">Is called with a description of any answer that the node must not give.</param>
-internal sealed class LabLink(LabNode node, ulong session, IClient client, Action<string> blame) : IClientLink
+/// <param name="reportWrongAnswer">Is called with a description of any answer that the node must not give.</param>
+internal sealed class LabLink(LabNode node, ulong session, IClient client, Action<string> reportWrongAnswer)
+    : IClientLink
 {
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly int _incarnation = node.Incarnation;
-    private byte[] _bytes = new byte[4096];
-    private int _count;
+    private byte[] _buffer = new byte[4096];
+    private int _bufferedBytes;
     private bool _isBroken;
 
     public ulong Session => session;
@@ -52,23 +53,23 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     }
 
     /// <summary>Delivers the received answers to the client. Returns false if nothing has happened.</summary>
-    public bool Check()
+    public bool DeliverAnswers()
     {
         if (IsClosed) return false;
         // A client ends with its machine, before the kernel has closed anything.
-        if (_isBroken || node.Incarnation != _incarnation || node.Daemon == 0)
+        if (_isBroken || node.Incarnation != _incarnation || node.DaemonProcessId == 0)
         {
             Close();
             client.Ended();
             return true;
         }
 
-        if (_count == _bytes.Length) Array.Resize(ref _bytes, 2 * _count);
-        var received = _socket.Receive(_bytes.AsSpan(_count), SocketFlags.None, out var error);
+        if (_bufferedBytes == _buffer.Length) Array.Resize(ref _buffer, 2 * _bufferedBytes);
+        var received = _socket.Receive(_buffer.AsSpan(_bufferedBytes), SocketFlags.None, out var error);
         if (error == SocketError.WouldBlock) return false;
         _isBroken = received <= 0;
-        _count += Math.Max(0, received);
-        while (!IsClosed && !_isBroken && TakeFrame() is { } response) Deliver(response);
+        _bufferedBytes += Math.Max(0, received);
+        while (!IsClosed && !_isBroken && ReadFrame() is { } response) Deliver(response);
         return true;
     }
 
@@ -83,23 +84,24 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     /// Removes the first frame from the buffer and decodes it. Returns null if it is incomplete, or if it is invalid,
     /// which also breaks the link.
     /// </summary>
-    private ClientTold? TakeFrame()
+    private ClientTold? ReadFrame()
     {
         const int header = ClientFrames.HeaderLength;
-        if (_count < header) return null;
-        var length = ClientFrames.LengthOf(_bytes, ClientFrames.MaxTold);
+        if (_bufferedBytes < header) return null;
+        var length = ClientFrames.LengthOf(_buffer, ClientFrames.MaxTold);
         // The length is null if the frame is too long. Then this comparison is false, and the next check reports it.
-        if (header + length > _count) return null;
-        if (length is not { } known
-            || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var response))
+        if (header + length > _bufferedBytes) return null;
+        if (length is not { } bodyLength
+            || !ClientFrames.TryDecode<ClientTold>(
+                _buffer.AsSpan(header, bodyLength), Composition.Codec, out var response))
         {
-            blame($"a client on {node.Name} is told bytes that are no answer");
+            reportWrongAnswer($"a client on {node.Name} is told bytes that are no answer");
             _isBroken = true;
             return null;
         }
 
-        _count -= header + known;
-        _bytes.AsSpan(header + known, _count).CopyTo(_bytes);
+        _bufferedBytes -= header + bodyLength;
+        _buffer.AsSpan(header + bodyLength, _bufferedBytes).CopyTo(_buffer);
         return response;
     }
 
@@ -107,6 +109,6 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     {
         if (response.Answer is ClientAnswer answer) client.OnAnswer(answer, response.IsLast);
         else if (response.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
-        else blame($"a client on {node.Name} is refused: {response.Why}");
+        else reportWrongAnswer($"a client on {node.Name} is refused: {response.Why}");
     }
 }

@@ -7,21 +7,21 @@ namespace Ocf.Lab;
 /// The lab's single-threaded event loop. All observations, actions and checks run here, in one order, and other threads
 /// post work to it. It polls the machines every few milliseconds, because their files give no notice of a change.
 /// </summary>
-/// <param name="glance">The longest time between two checks.</param>
-internal sealed class LabLoop(TimeSpan glance)
+/// <param name="pollInterval">The longest time between two checks.</param>
+internal sealed class LabLoop(TimeSpan pollInterval)
 {
     private readonly BlockingCollection<Action> _posted = new(new ConcurrentQueue<Action>());
     private readonly PriorityQueue<Action, (TimeSpan At, long Order)> _timers = new();
     private readonly List<(Func<bool> Condition, Action Then)> _watches = [];
-    private readonly long _created = Stopwatch.GetTimestamp();
-    private long _began = Stopwatch.GetTimestamp();
-    private long _order;
+    private readonly long _createdAt = Stopwatch.GetTimestamp();
+    private long _startedAt = Stopwatch.GetTimestamp();
+    private long _nextTimerOrder;
 
     /// <summary>The time since the scenario began.</summary>
-    public TimeSpan Now => Stopwatch.GetElapsedTime(_began);
+    public TimeSpan Now => Stopwatch.GetElapsedTime(_startedAt);
 
     /// <summary>The time since the lab was created.</summary>
-    public TimeSpan Age => Stopwatch.GetElapsedTime(_created);
+    public TimeSpan Age => Stopwatch.GetElapsedTime(_createdAt);
 
     public void Post(Action action) => _posted.Add(action);
 
@@ -33,32 +33,32 @@ internal sealed class LabLoop(TimeSpan glance)
         return source.Task;
     }
 
-    public void After(TimeSpan delay, Action then) => _timers.Enqueue(then, (Now + delay, _order++));
+    public void After(TimeSpan delay, Action action) => _timers.Enqueue(action, (Now + delay, _nextTimerOrder++));
 
     /// <summary>
     /// Runs an action as soon as the condition holds. The condition is evaluated whenever something has changed.
     /// </summary>
-    public void When(Func<bool> condition, Action then)
+    public void When(Func<bool> condition, Action action)
     {
-        if (condition()) then();
-        else _watches.Add((condition, then));
+        if (condition()) action();
+        else _watches.Add((condition, action));
     }
 
-    public void RestartClock() => _began = Stopwatch.GetTimestamp();
+    public void RestartClock() => _startedAt = Stopwatch.GetTimestamp();
 
     /// <summary>Runs posted actions, timers and checks until <paramref name="isOver"/> returns true.</summary>
     /// <param name="isOver">Is evaluated before each round.</param>
     /// <param name="check">Polls the machines, and returns true if anything has changed.</param>
-    /// <param name="changed">Is called after anything has happened, to run the checkers.</param>
-    public void Run(Func<bool> isOver, Func<bool> check, Action changed)
+    /// <param name="onActivity">Is called after anything has happened, to run the checkers.</param>
+    public void Run(Func<bool> isOver, Func<bool> check, Action onActivity)
     {
         while (!isOver())
         {
-            var happened = false;
-            if (_posted.TryTake(out var action, Wait()))
+            var hasActivity = false;
+            if (_posted.TryTake(out var action, GetWaitTime()))
             {
                 action();
-                happened = true;
+                hasActivity = true;
                 while (_posted.TryTake(out action)) action();
             }
 
@@ -66,36 +66,36 @@ internal sealed class LabLoop(TimeSpan glance)
             {
                 _timers.Dequeue();
                 timer();
-                happened = true;
+                hasActivity = true;
             }
 
-            happened |= check();
-            if (!happened) continue;
-            changed();
+            hasActivity |= check();
+            if (!hasActivity) continue;
+            onActivity();
             CheckWatches();
         }
     }
 
-    private TimeSpan Wait()
+    private TimeSpan GetWaitTime()
     {
-        if (!_timers.TryPeek(out _, out var due)) return glance;
-        var left = due.At - Now;
-        if (left <= TimeSpan.Zero) return TimeSpan.Zero;
-        return left < glance ? left : glance;
+        if (!_timers.TryPeek(out _, out var due)) return pollInterval;
+        var remaining = due.At - Now;
+        if (remaining <= TimeSpan.Zero) return TimeSpan.Zero;
+        return remaining < pollInterval ? remaining : pollInterval;
     }
 
     private void CheckWatches()
     {
         // A watch that one of these actions adds goes to the end of the list, and waits for the next round.
-        var due = _watches.Count;
-        for (var i = 0; i < due; i++)
+        var watchCount = _watches.Count;
+        for (var i = 0; i < watchCount; i++)
         {
             if (!_watches[i].Condition()) continue;
-            var then = _watches[i].Then;
+            var action = _watches[i].Then;
             _watches.RemoveAt(i);
             i--;
-            due--;
-            then();
+            watchCount--;
+            action();
         }
     }
 }

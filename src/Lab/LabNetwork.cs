@@ -17,36 +17,36 @@ internal sealed class LabNetwork
     private const string Gateway = "10.77.0.254";
 
     private readonly LabShell _shell;
-    private readonly NodeSet _all;
+    private readonly NodeSet _nodes;
     private readonly int[] _networks;
     private readonly IReadOnlyList<string> _routers;
     private NodeSet _unplugged;
 
-    /// <param name="defaultValue">The quality of the links at the start, and after they are healed.</param>
-    /// <param name="changed">Is called when a scenario's change to the links has taken effect.</param>
-    public LabNetwork(LabShell shell, ClusterConfiguration cluster, NetworkModel defaultValue, Action changed)
+    /// <param name="model">The quality of the links at the start, and after they are healed.</param>
+    /// <param name="onChanged">Is called when a scenario's change to the links has taken effect.</param>
+    public LabNetwork(LabShell shell, ClusterConfiguration cluster, NetworkModel model, Action onChanged)
     {
         _shell = shell;
-        _all = cluster.AllNodes;
+        _nodes = cluster.AllNodes;
         _networks = [.. Enumerable.Range(0, cluster.NetworkCount)];
         _routers = cluster.Properties.Routers;
         var links = new List<LinkState>();
-        foreach (var from in _all)
-            foreach (var to in _all)
-                links.Add(new LinkState(defaultValue.QualityOf(from, to), _networks.Length));
-        Cables = new Cables(_all, _all.Count, links, () =>
+        foreach (var from in _nodes)
+            foreach (var to in _nodes)
+                links.Add(new LinkState(model.QualityOf(from, to), _networks.Length));
+        Cables = new Cables(_nodes, _nodes.Count, links, () =>
         {
-            Apply();
-            changed();
+            ApplyRules();
+            onChanged();
         });
         _shell.Run("ip link set lo up");
 
         // Give each bridge a fixed MAC address. By default it takes the lowest address of its ports, so a booting
         // machine could change it, and the others would not reach the routers until their ARP caches expire.
-        RunForEach(network => $"ip link add lab{network} address 02:00:00:00:00:0{network} up type bridge");
+        RunForEachNetwork(network => $"ip link add lab{network} address 02:00:00:00:00:0{network} up type bridge");
         foreach (var router in _routers)
             _shell.Run($"ip addr replace {Gateway}/24 dev lab0; ip addr replace {router}/32 dev lo");
-        Apply();
+        ApplyRules();
     }
 
     public Cables Cables { get; }
@@ -56,45 +56,47 @@ internal sealed class LabNetwork
     /// <summary>
     /// Connects a machine with a veth pair for each network: one end in its network namespace, the other on the bridge.
     /// </summary>
-    public void Plug(NodeId node, int process) => RunForEach(network =>
+    public void Plug(NodeId node, int initProcessId) => RunForEachNetwork(network =>
         // The kernel may not have removed the veth pair of the previous boot yet.
         $"ip link del {PortOf(node, network)} 2> /dev/null || true; " +
-        $"ip link add {PortOf(node, network)} type veth peer name eth{network} netns {process}; " +
-        $"ip link set {PortOf(node, network)} master lab{network} {StateOf(node)}; " +
-        $"nsenter -t {process} -n sh -ec 'ip link set lo up; " +
+        $"ip link add {PortOf(node, network)} type veth peer name eth{network} netns {initProcessId}; " +
+        $"ip link set {PortOf(node, network)} master lab{network} {PortStateOf(node)}; " +
+        $"nsenter -t {initProcessId} -n sh -ec 'ip link set lo up; " +
         $"ip addr add {AddressOf(node, network)}/24 dev eth{network}; ip link set eth{network} up" +
         (network == 0 && _routers.Count > 0 ? $"; ip route add default via {Gateway}'" : "'"));
 
     private static string PortOf(NodeId node, int network) => $"port{node.Index}-{network}";
 
-    private void RunForEach(Func<int, string> commandOf) => _shell.Run(string.Join("; ", _networks.Select(commandOf)));
+    private void RunForEachNetwork(Func<int, string> commandOf) =>
+        _shell.Run(string.Join("; ", _networks.Select(commandOf)));
 
-    private string StateOf(NodeId node) => _unplugged.Contains(node) ? "down" : "up";
+    private string PortStateOf(NodeId node) => _unplugged.Contains(node) ? "down" : "up";
 
     /// <summary>Replaces all rules in one transaction, so that the nodes never see a half-applied cut.</summary>
-    private void Apply()
+    private void ApplyRules()
     {
         var rules = new StringBuilder("table bridge lab\ndelete table bridge lab\ntable bridge lab { chain cables { ");
         rules.Append("type filter hook forward priority 0; policy accept;\n");
-        foreach (var from in _all)
-            foreach (var to in _all - from)
+        foreach (var from in _nodes)
+            foreach (var to in _nodes - from)
                 foreach (var network in _networks)
-                    Write(rules, from, to, network);
+                    AppendLinkRules(rules, from, to, network);
         rules.Append("}\nchain routers { type filter hook input priority 0; policy accept;\n");
-        foreach (var node in _all)
+        foreach (var node in _nodes)
             if (!Cables.HasRoute(node))
                 rules.Append($"ip saddr {AddressOf(node, network: 0)} ip daddr != {ArbiterHost} drop\n");
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
-        var before = _unplugged;
+        var previouslyUnplugged = _unplugged;
         _unplugged = Cables.Unplugged;
         // Switch the ports of the nodes whose cable was pulled or put back. Ignore errors, because a machine without
         // power has no port.
-        foreach (var node in (before - _unplugged) | (_unplugged - before))
-            RunForEach(network => $"ip link set {PortOf(node, network)} {StateOf(node)} 2> /dev/null || true");
+        foreach (var node in (previouslyUnplugged - _unplugged) | (_unplugged - previouslyUnplugged))
+            RunForEachNetwork(
+                network => $"ip link set {PortOf(node, network)} {PortStateOf(node)} 2> /dev/null || true");
     }
 
-    private void Write(StringBuilder rules, NodeId from, NodeId to, int network)
+    private void AppendLinkRules(StringBuilder rules, NodeId from, NodeId to, int network)
     {
         var link = Cables[from, to];
         var pair = $"ip saddr {AddressOf(from, network)} ip daddr {AddressOf(to, network)}";
@@ -102,13 +104,14 @@ internal sealed class LabNetwork
         if (link.Quality.DropLarger is > 0 and < ushort.MaxValue and var largest)
             rules.Append(pair).Append($" ip length > {largest} drop\n");
         // Choose each network's loss rate so that the chance of loss on all of them is the scenario's rate.
-        var share = link.IsCut ? 1 : Math.Pow(link.CommonLoss.PerMillion / 1e6, 1.0 / _networks.Length);
-        var commonLossPerMillion = (int)Math.Round(share * 1e6);
-        foreach (var lost in (int[])[commonLossPerMillion, link.Losses[network].PerMillion])
+        var lossPerNetwork = link.IsCut ? 1 : Math.Pow(link.CommonLoss.PerMillion / 1e6, 1.0 / _networks.Length);
+        var commonLossPerMillion = (int)Math.Round(lossPerNetwork * 1e6);
+        foreach (var lossPerMillion in (int[])[commonLossPerMillion, link.Losses[network].PerMillion])
         {
             // The kernel rejects a random rule with a probability of one.
-            if (lost == Probability.Always.PerMillion) rules.Append(pair).Append(" drop\n");
-            else if (lost > 0) rules.Append(pair).Append($" numgen random mod 1000000 < {lost} drop\n");
+            if (lossPerMillion == Probability.Always.PerMillion) rules.Append(pair).Append(" drop\n");
+            else if (lossPerMillion > 0)
+                rules.Append(pair).Append($" numgen random mod 1000000 < {lossPerMillion} drop\n");
         }
     }
 }

@@ -14,7 +14,7 @@ namespace Ocf.Lab;
 internal sealed class LabNode(
     NodeId id, string name, LabShell shell, Action<NodeId, int> plug, string folder, LabProgram installed)
 {
-    /// <summary>Where the machine finds <see cref="Shared"/>.</summary>
+    /// <summary>Where the machine finds <see cref="SharedFolder"/>.</summary>
     public const string SharedInside = "/run/lab";
 
     private static readonly TimeSpan BootTimeout = TimeSpan.FromSeconds(20);
@@ -23,7 +23,7 @@ internal sealed class LabNode(
     private ManualResetEventSlim _poweredOff = new(true);
 
     /// <summary>The process id of the nsenter that is the daemon's parent, or 0 if it is not known yet.</summary>
-    private int _enter;
+    private int _nsenterProcessId;
 
     private int _incarnation;
 
@@ -33,24 +33,24 @@ internal sealed class LabNode(
 
     public string ControlSocket => Path.Combine(folder, "control.sock");
 
-    public string Log => Path.Combine(folder, "log");
+    public string LogFile => Path.Combine(folder, "log");
 
     /// <summary>How many levels of the daemon's child processes count as part of it, and get its signals.</summary>
     public int DaemonDepth { get; init; }
 
     /// <summary>The data directory of the node.</summary>
-    public string Disk => Path.Combine(folder, "data");
+    public string DataDirectory => Path.Combine(folder, "data");
 
     /// <summary>A folder that the lab fills for this machine only, even while the machine has no power.</summary>
-    public string Shared => Path.Combine(folder, "shared");
+    public string SharedFolder => Path.Combine(folder, "shared");
 
     /// <summary>Process 1 of the machine, as the lab sees it; 0 without power.</summary>
-    public int Machine { get; private set; }
+    public int InitProcessId { get; private set; }
 
-    public bool HasPower => Machine != 0;
+    public bool HasPower => InitProcessId != 0;
 
     /// <summary>The process id of the daemon, or 0 if it is not running.</summary>
-    public int Daemon { get; private set; }
+    public int DaemonProcessId { get; private set; }
 
     public bool IsPaused { get; private set; }
 
@@ -58,7 +58,7 @@ internal sealed class LabNode(
     public LabProgram Installed { get; set; } = installed;
 
     /// <summary>The program that the last start of the daemon ran.</summary>
-    public LabProgram Runs { get; private set; } = installed;
+    public LabProgram RunningProgram { get; private set; } = installed;
 
     /// <summary>
     /// How many times the daemon was started. It is used to recognise late events from an earlier incarnation.
@@ -75,57 +75,57 @@ internal sealed class LabNode(
     public event Action<LabNode>? DaemonEnded;
 
     /// <summary>A path inside the machine, as the lab sees it.</summary>
-    public string Inside(string path) => $"/proc/{Machine}/root{path}";
+    public string ToHostPath(string path) => $"/proc/{InitProcessId}/root{path}";
 
     /// <summary>The command that runs a shell script inside the machine.</summary>
-    public string Enter(string script) =>
-        HasPower ? $"nsenter -t {Machine} -a sh -ec {LabShell.Quote(script)}" : "false";
+    public string CommandToRunInside(string script) =>
+        HasPower ? $"nsenter -t {InitProcessId} -a sh -ec {LabShell.Quote(script)}" : "false";
 
     public void PowerOn()
     {
         if (HasPower) return;
         Directory.CreateDirectory(folder);
-        var dark = new ManualResetEventSlim(false);
-        _poweredOff = dark;
+        var poweredOff = new ManualResetEventSlim(false);
+        _poweredOff = poweredOff;
         var script = $"hostname {Name}; mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; " +
-            $"ln -s {Shared} {SharedInside}; touch /run/booted; while :; do sleep 86400 & wait $!; done";
+            $"ln -s {SharedFolder} {SharedInside}; touch /run/booted; while :; do sleep 86400 & wait $!; done";
         var pidFile = Path.Combine(folder, "power");
         shell.Start(
             $"echo $$ > {pidFile}; " +
             "exec unshare --net --pid --mount --uts --ipc --fork --kill-child=SIGKILL --mount-proc " +
             $"--propagation private sh -c {LabShell.Quote(script)}",
-            _ => dark.Set());
+            _ => poweredOff.Set());
         var began = Stopwatch.GetTimestamp();
-        var machine = BootedBy(ReadPidFile(pidFile));
-        while (machine == 0)
+        var initProcessId = FindBootedInit(ReadPidFile(pidFile));
+        while (initProcessId == 0)
         {
             if (Stopwatch.GetElapsedTime(began) > BootTimeout) throw new IOException($"{Name} does not boot");
             Thread.Sleep(1);
-            machine = BootedBy(ReadPidFile(pidFile));
+            initProcessId = FindBootedInit(ReadPidFile(pidFile));
         }
 
         File.Delete(pidFile);
-        plug(Id, machine);
-        Machine = machine;
+        plug(Id, initProcessId);
+        InitProcessId = initProcessId;
     }
 
     /// <summary>Cuts the power. When this returns, no process of the machine runs any more.</summary>
     public void PowerOff()
     {
         if (!HasPower) return;
-        _ = Libc.Signal(Machine, Libc.Kill);
+        _ = Libc.Signal(InitProcessId, Libc.Kill);
         ResumeNsenter();
         if (!_poweredOff.Wait(BootTimeout)) throw new IOException($"{Name} does not lose its power");
-        Machine = 0;
-        Daemon = 0;
+        InitProcessId = 0;
+        DaemonProcessId = 0;
         IsPaused = false;
     }
 
     /// <summary>Starts the daemon with a shell command line, and waits until its process exists or has ended.</summary>
     public void StartDaemon(string command)
     {
-        if (!HasPower || Daemon != 0) return;
-        Runs = Installed;
+        if (!HasPower || DaemonProcessId != 0) return;
+        RunningProgram = Installed;
         lock (_gate)
         {
             _incarnation++;
@@ -137,15 +137,15 @@ internal sealed class LabNode(
         // The shell must start no child before nsenter, because that child would be mistaken for the daemon.
         shell.Start(
             $"echo $$ > {pidFile}; " +
-            $"exec nsenter -t {Machine} -a -- {command} 2>> {Log}",
+            $"exec nsenter -t {InitProcessId} -a -- {command} 2>> {LogFile}",
             result => OnDaemonEnded(incarnation, result));
-        _enter = 0;
+        _nsenterProcessId = 0;
         var began = Stopwatch.GetTimestamp();
-        while (Daemon == 0 && Stopwatch.GetElapsedTime(began) < BootTimeout && LastExitCode < 0)
+        while (DaemonProcessId == 0 && Stopwatch.GetElapsedTime(began) < BootTimeout && LastExitCode < 0)
         {
-            if (_enter == 0) _enter = ReadPidFile(pidFile);
-            if (_enter != 0) Daemon = Children(_enter).FirstOrDefault();
-            if (Daemon == 0) Thread.Sleep(1);
+            if (_nsenterProcessId == 0) _nsenterProcessId = ReadPidFile(pidFile);
+            if (_nsenterProcessId != 0) DaemonProcessId = GetChildProcesses(_nsenterProcessId).FirstOrDefault();
+            if (DaemonProcessId == 0) Thread.Sleep(1);
         }
 
         File.Delete(pidFile);
@@ -154,39 +154,39 @@ internal sealed class LabNode(
     /// <summary>Kills the daemon immediately, and leaves the machine running.</summary>
     public void KillDaemon()
     {
-        if (Daemon == 0) return;
-        Signal(Daemon, DaemonDepth, Libc.Kill);
+        if (DaemonProcessId == 0) return;
+        SignalTree(DaemonProcessId, DaemonDepth, Libc.Kill);
         ResumeNsenter();
-        Daemon = 0;
+        DaemonProcessId = 0;
         IsPaused = false;
     }
 
     /// <summary>Moves the data away, so that a daemon that is still dying writes nothing into the new place.</summary>
     public void ReplaceDisk()
     {
-        if (Directory.Exists(Disk)) Directory.Move(Disk, $"{Disk}-until-{_incarnation}");
+        if (Directory.Exists(DataDirectory)) Directory.Move(DataDirectory, $"{DataDirectory}-until-{_incarnation}");
     }
 
     public void Pause()
     {
-        if (Daemon == 0) return;
-        Signal(Daemon, DaemonDepth, Libc.Stop);
+        if (DaemonProcessId == 0) return;
+        SignalTree(DaemonProcessId, DaemonDepth, Libc.Stop);
         IsPaused = true;
     }
 
     public void Resume()
     {
-        if (Daemon == 0) return;
-        Signal(Daemon, DaemonDepth, Libc.Continue);
+        if (DaemonProcessId == 0) return;
+        SignalTree(DaemonProcessId, DaemonDepth, Libc.Continue);
         ResumeNsenter();
         IsPaused = false;
     }
 
-    private static void Signal(int process, int depth, int signal)
+    private static void SignalTree(int process, int depth, int signal)
     {
-        var children = depth > 0 ? Children(process) : [];
+        var children = depth > 0 ? GetChildProcesses(process) : [];
         _ = Libc.Signal(process, signal);
-        foreach (var child in children) Signal(child, depth - 1, signal);
+        foreach (var child in children) SignalTree(child, depth - 1, signal);
     }
 
     /// <summary>
@@ -195,7 +195,7 @@ internal sealed class LabNode(
     /// </summary>
     private void ResumeNsenter()
     {
-        if (IsPaused && _enter != 0) _ = Libc.Signal(_enter, Libc.Continue);
+        if (IsPaused && _nsenterProcessId != 0) _ = Libc.Signal(_nsenterProcessId, Libc.Continue);
     }
 
     private void OnDaemonEnded(int incarnation, ChildResult result)
@@ -204,7 +204,7 @@ internal sealed class LabNode(
         {
             if (incarnation != _incarnation) return;
             LastExitCode = result.End == ChildEnd.Exited ? result.Code : 128 + result.Code;
-            Daemon = 0;
+            DaemonProcessId = 0;
             IsPaused = false;
         }
 
@@ -214,8 +214,9 @@ internal sealed class LabNode(
     /// <summary>
     /// Returns process 1 of the machine that this <c>unshare</c> process creates, or 0 until it has booted.
     /// </summary>
-    private static int BootedBy(int unshare) =>
-        Children(unshare).Find(machine => File.Exists($"/proc/{machine}/root/run/booted") && InOtherMounts(machine));
+    private static int FindBootedInit(int unshare) =>
+        GetChildProcesses(unshare).Find(initProcessId =>
+            File.Exists($"/proc/{initProcessId}/root/run/booted") && IsInOtherMountNamespace(initProcessId));
 
     /// <summary>Reads a number from a file, or returns 0 until the file is completely written.</summary>
     public static int ReadPidFile(string file)
@@ -224,11 +225,11 @@ internal sealed class LabNode(
         return text.EndsWith('\n') ? int.Parse(text, CultureInfo.InvariantCulture) : 0;
     }
 
-    private static bool InOtherMounts(int process) =>
+    private static bool IsInOtherMountNamespace(int process) =>
         new FileInfo($"/proc/{process}/ns/mnt").LinkTarget != new FileInfo("/proc/self/ns/mnt").LinkTarget;
 
     /// <summary>Returns the ids of a process's children.</summary>
-    public static List<int> Children(int process)
+    public static List<int> GetChildProcesses(int process)
     {
         var children = new List<int>();
         try

@@ -9,7 +9,7 @@ namespace Ocf.Lab;
 /// Sends a scenario's operator commands to the nodes' control sockets, as <c>ocf</c> does. Every command must be
 /// answered in time, unless its node ends first, which the client sees as a closed connection.
 /// </summary>
-internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
+internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
 {
     /// <summary>The time within which a node is asked to answer.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
@@ -18,28 +18,30 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     /// <summary>The number of commands without an answer yet.</summary>
-    private int _open;
+    private int _pendingCount;
 
     /// <summary>Describes the first command that was not answered in time; null if there is none.</summary>
-    public string? Offence { get; private set; }
+    public string? FirstMissedAnswer { get; private set; }
 
-    public bool IsAtWork => _open > 0;
+    public bool IsBusy => _pendingCount > 0;
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.Add(action, node, subject, overtakes: _open > 0, hasLifetime: lifetime != default);
+        lab.Truth.Intents.Add(action, node, subject, overtakes: _pendingCount > 0, hasLifetime: lifetime != default);
         var kind = OperatorActionKind.Of(action);
-        var about = kind.Subject;
-        var name = about is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : null;
-        var id = about switch
+        var subjectKind = kind.Subject;
+        var nodeName =
+            subjectKind is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : null;
+        var resourceId = subjectKind switch
         {
             OperatorSubject.Node => null,
             OperatorSubject.Resource => Aliases.In(lab.Deployed, lab.Cluster.Resources[subject].Id),
             _ => Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[subject].Id),
         };
-        var request = new ControlRequest(kind.Word, name, id, Force: action == OperatorAction.Leave).For(lifetime);
+        var request =
+            new ControlRequest(kind.Word, nodeName, resourceId, Force: action == OperatorAction.Leave).For(lifetime);
         var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);
-        _ = AskAsync(about == OperatorSubject.Node ? lab[node] : ChooseContactNode(), request, text);
+        _ = AskAsync(subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode(), request, text);
     }
 
     /// <summary>
@@ -47,7 +49,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     /// </summary>
     public void Command(NodeId node, Message command)
     {
-        if (lab[node].Daemon != 0) _ = AskAsync(lab[node], ControlRequest.Tell(command), command.GetType().Name);
+        if (lab[node].DaemonProcessId != 0)
+            _ = AskAsync(lab[node], ControlRequest.Tell(command), command.GetType().Name);
     }
 
     // Prefer a quorate node, because the others only store an operator's command and do not carry it out.
@@ -55,52 +58,55 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
     /// <summary>Sends a request to the preferred node, or another if that is down, and reports the outcome.</summary>
-    private async Task AskAsync(LabNode about, ControlRequest request, string text)
+    private async Task AskAsync(LabNode preferred, ControlRequest request, string text)
     {
-        var speaker = about;
-        if (about.Daemon == 0) speaker = lab.Nodes.FirstOrDefault(node => node.Daemon != 0) ?? about;
-        Interlocked.Increment(ref _open);
+        var contactNode = preferred;
+        if (preferred.DaemonProcessId == 0)
+            contactNode = lab.Nodes.FirstOrDefault(node => node.DaemonProcessId != 0) ?? preferred;
+        Interlocked.Increment(ref _pendingCount);
         try
         {
-            using var client = await ControlClient.ConnectAsync(speaker.ControlSocket, ending).ConfigureAwait(false);
+            using var client =
+                await ControlClient.ConnectAsync(contactNode.ControlSocket, shutdown).ConfigureAwait(false);
             if (client is null)
             {
-                Send(CommandStory.NoEffect(text, $"{speaker.Name} does not listen"));
+                Report(CommandStory.NoEffect(text, $"{contactNode.Name} does not listen"));
                 return;
             }
 
-            var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, ending);
+            var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, shutdown);
             lab.Loop.Post(
-                () => lab.Loop.After(Timeout + Grace, () => CheckAnswered(answer, speaker, request, wasPaused: false)));
+                () => lab.Loop
+                    .After(Timeout + Grace, () => CheckAnswered(answer, contactNode, request, wasPaused: false)));
             var controlAnswer = await answer.ConfigureAwait(false);
             var outcome = controlAnswer.Outcome
                 ?? (controlAnswer.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
-            Send(CommandStory.Of(
+            Report(CommandStory.Of(
                 text, outcome, controlAnswer.Error ?? "", controlAnswer.WasSoAlready, controlAnswer.Shortfall));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
-            Send(CommandStory.InDoubt(text, $"{speaker.Name} ended before it answered"));
+            Report(CommandStory.InDoubt(text, $"{contactNode.Name} ended before it answered"));
         }
         finally
         {
-            Interlocked.Decrement(ref _open);
+            Interlocked.Decrement(ref _pendingCount);
         }
     }
 
-    private void Send(Told? response)
+    private void Report(Told? outcomeEvent)
     {
-        if (response is not null) lab.Loop.Post(() => lab.Report(node: null, response));
+        if (outcomeEvent is not null) lab.Loop.Post(() => lab.Report(node: null, outcomeEvent));
     }
 
     /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>
     /// <param name="wasPaused">Whether the node was paused at the previous check.</param>
-    private void CheckAnswered(Task answer, LabNode speaker, ControlRequest request, bool wasPaused)
+    private void CheckAnswered(Task answer, LabNode contactNode, ControlRequest request, bool wasPaused)
     {
         if (answer.IsCompleted) return;
-        if (wasPaused || speaker.IsPaused)
-            lab.Loop.After(Grace, () => CheckAnswered(answer, speaker, request, speaker.IsPaused));
+        if (wasPaused || contactNode.IsPaused)
+            lab.Loop.After(Grace, () => CheckAnswered(answer, contactNode, request, contactNode.IsPaused));
         else
-            Offence ??= $"{speaker.Name} has not answered in time to the command '{request.Do}'";
+            FirstMissedAnswer ??= $"{contactNode.Name} has not answered in time to the command '{request.Do}'";
     }
 }

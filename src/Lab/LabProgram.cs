@@ -9,21 +9,21 @@ namespace Ocf.Lab;
 internal sealed record LabProgram(string Command, int NewestLevel, string Remark = "")
 {
     /// <summary>The program of this version.</summary>
-    public static LabProgram Ours { get; } = new(InstalledPrograms.Node, ProtocolLevel.Newest);
+    public static LabProgram Current { get; } = new(InstalledPrograms.Node, ProtocolLevel.Newest);
 
-    public string ForShell => LabShell.Quote(Command);
+    public string QuotedCommand => LabShell.Quote(Command);
 
     /// <summary>The program with which the nodes of a scenario begin.</summary>
-    public static LabProgram FirstOf(Scenario scenario) => EarlierRelease.Of(scenario) is { } release
+    public static LabProgram InitialFor(Scenario scenario) => EarlierRelease.Of(scenario) is { } release
         ? new(release.Program, Upgrade.LevelsOf(scenario).Oldest, $", release {release.Name}")
-        : Ours;
+        : Current;
 
     /// <summary>
     /// Returns the shell command that runs a node. This version is capped if it stands in for an older protocol level.
     /// </summary>
     public string NodeCommand(string arguments)
     {
-        var isLevelCapped = Command == Ours.Command && NewestLevel < Ours.NewestLevel;
-        return $"{ForShell} {arguments}" + (isLevelCapped ? $" --max-protocol-level {NewestLevel}" : "");
+        var isLevelCapped = Command == Current.Command && NewestLevel < Current.NewestLevel;
+        return $"{QuotedCommand} {arguments}" + (isLevelCapped ? $" --max-protocol-level {NewestLevel}" : "");
     }
 }

@@ -35,9 +35,9 @@ public sealed record LabResult(
                 .Concat(Limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict)).ToList();
             if (Promises.Any(invariant => invariant.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (verdicts.Contains(Verdict.Failed)) return Verdict.Failed;
-            var isOpen = Promises.Any(
+            var hasUndecidedInvariant = Promises.Any(
                 each => each.Pending is not null || (each.IsUnknown && Named.Contains(each.Promise)));
-            return isOpen || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;
+            return hasUndecidedInvariant || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;
         }
     }
 }

@@ -8,26 +8,26 @@ namespace Ocf.Lab;
 public sealed class LabRun
 {
     /// <summary>How long the cluster must stay fully recovered after the last step before the run ends.</summary>
-    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(5);
 
     private readonly Scenario _scenario;
     private readonly ulong _seed;
     private readonly LabCluster _lab;
     private readonly StepDriver _steps;
-    private readonly CommandClients _commands;
+    private readonly CommandClients _commandClients;
     private readonly IClientWorkload[] _clients;
-    private readonly ClaimJudge _judge;
+    private readonly ClaimJudge _claims;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
     private readonly ComponentStory _components;
-    private readonly List<KeyEvent> _story = [];
+    private readonly List<KeyEvent> _timeline = [];
     private readonly Action<KeyEvent> _listener;
-    private TimeSpan? _wholeSince;
+    private TimeSpan? _recoveredSince;
     private TimeSpan? _nextDeadline;
     private bool _isStopped;
 
     private LabRun(
-        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs, LabStack stack)
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logFormat, LabStack stack)
     {
         _scenario = scenario;
         _seed = seed;
@@ -36,7 +36,7 @@ public sealed class LabRun
         StepDriver? steps = null;
         _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Report, stack)
         {
-            LogFormat = logs,
+            LogFormat = logFormat,
         };
         _clients =
         [
@@ -45,16 +45,16 @@ public sealed class LabRun
                select PortableWorkloads.Make(_lab.Clients, workload, keepsLatencies: true),
         ];
         _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
-        _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
+        _claims = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
         _invariants = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
         _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
         var stage = new LabStage(
             _lab, decision => _invariants.Excuse(decision.Verb), _invariants.Fail, () => _isStopped = true);
-        _steps = new StepDriver(scenario.Steps, stage, _judge);
+        _steps = new StepDriver(scenario.Steps, stage, _claims);
         steps = _steps;
-        _commands = new CommandClients(stage, scenario.Workloads);
+        _commandClients = new CommandClients(stage, scenario.Workloads);
     }
 
     /// <summary>Runs a scenario. Call this only inside the namespaces that <see cref="LabLauncher"/> creates.</summary>
@@ -64,7 +64,7 @@ public sealed class LabRun
         Run(scenario, seed, folder, listener, logs, LabStack.Ocf);
 
     internal static LabResult Run(
-        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs, LabStack stack)
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logFormat, LabStack stack)
     {
         if (stack == LabStack.Pacemaker)
         {
@@ -72,7 +72,7 @@ public sealed class LabRun
             scenario = scenario with { Expect = scenario.Expect with { Promises = judged } };
         }
 
-        var run = new LabRun(scenario, seed, folder, listener, logs, stack);
+        var run = new LabRun(scenario, seed, folder, listener, logFormat, stack);
         using (run._lab) return run.Run();
     }
 
@@ -81,9 +81,9 @@ public sealed class LabRun
         var loop = _lab.Loop;
         _lab.Boot();
         _steps.Begin();
-        _commands.Begin();
+        _commandClients.Begin();
         foreach (var workload in _clients) workload.Begin();
-        loop.Run(IsOver, _lab.Check, Judge);
+        loop.Run(IsOver, _lab.Check, Evaluate);
         var values = _meters.Finish();
         var forLimits = _meters.ValuesForLimits(values);
         // The simulator leaves a trigger that never fires to other seeds. The lab has only this run, so report it.
@@ -91,56 +91,56 @@ public sealed class LabRun
             _invariants.NoteUnfinished(step);
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
         return new LabResult(
-            _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
-            _invariants.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now)
+            _seed, _claims.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
+            _invariants.Results(isCutShort), _scenario.Expect.Named, values, _timeline, ListReplacedAgents(), loop.Now)
         {
-            Remarks = _judge.Remarks(forLimits, _lab.Truth),
+            Remarks = _claims.Remarks(forLimits, _lab.Truth),
         };
     }
 
     /// <summary>Evaluates the invariants, claims and meters after anything has happened.</summary>
-    private void Judge()
+    private void Evaluate()
     {
         var now = _lab.Loop.Now;
         _components.Check();
         _invariants.Look(Aspect.All);
-        _judge.Observe(now, _lab.Truth);
+        _claims.Observe(now, _lab.Truth);
         _meters.Look();
         _lab.Truth.Observed();
-        if (_judge.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
+        if (_claims.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
         _nextDeadline = deadline;
         // The empty timer wakes the loop, so that the claims are evaluated again at their deadline.
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }
 
-    private bool AreClientsDone => _commands.AreOver && _clients.All(workload => workload.IsOver);
+    private bool AreClientsDone => _commandClients.AreOver && _clients.All(workload => workload.IsOver);
 
     private bool IsOver()
     {
         var now = _lab.Loop.Now;
-        if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _judge.AnyFailed) return true;
+        if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _claims.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
-        if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _judge.AllDecided;
+        if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _claims.AllDecided;
         if (!_invariants.IsComplete(now - _steps.LastActivity))
         {
-            _wholeSince = null;
+            _recoveredSince = null;
             return false;
         }
 
-        _wholeSince ??= now;
-        return now - _wholeSince >= Calm && _judge.AllDecided;
+        _recoveredSince ??= now;
+        return now - _recoveredSince >= QuietPeriod && _claims.AllDecided;
     }
 
-    private void Report(NodeId? node, Happening what)
+    private void Report(NodeId? node, Happening labEvent)
     {
         // The lab is null while its own constructor reports events.
         var ticks = _lab is null ? 0 : _lab.Loop.Now.Ticks;
-        var change = KeyEvent.Of(ticks, number: 0, node, what, _scenario.Cluster);
-        _story.Add(change);
-        _listener(change);
+        var keyEvent = KeyEvent.Of(ticks, number: 0, node, labEvent, _scenario.Cluster);
+        _timeline.Add(keyEvent);
+        _listener(keyEvent);
     }
 
-    private List<string> Replaced() =>
-        [.. _scenario.Cluster.Resources.Where(each => each.Agent != LabAgents.RealOf(each))
+    private List<string> ListReplacedAgents() =>
+        [.. _scenario.Cluster.Resources.Where(each => each.Agent != LabAgents.GetAgentName(each))
             .Select(each => $"{each.Id} ({each.Agent})")];
 }

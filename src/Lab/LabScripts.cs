@@ -5,7 +5,7 @@ namespace Ocf.Lab;
 /// <summary>The scripts that a lab puts on its machines.</summary>
 internal static class LabScripts
 {
-    public static string Embedded(string name)
+    public static string ReadEmbedded(string name)
     {
         using var reader = new StreamReader(
             typeof(LabScripts).Assembly.GetManifestResourceStream($"Ocf.Lab.{name}")

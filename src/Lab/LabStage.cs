@@ -7,8 +7,8 @@ namespace Ocf.Lab;
 /// <summary>
 /// Lets a scenario's steps run in the lab, by giving them its clock, its observed facts and its actions.
 /// </summary>
-/// <param name="decided">Is called before a verb is carried out.</param>
-internal sealed class LabStage(LabCluster lab, Action<Decision> decided, Action<string> fail, Action stop) : IStage
+/// <param name="onDecided">Is called before a verb is carried out.</param>
+internal sealed class LabStage(LabCluster lab, Action<Decision> onDecided, Action<string> fail, Action stop) : IStage
 {
     public ClusterConfiguration Cluster => lab.Cluster;
 
@@ -38,7 +38,7 @@ internal sealed class LabStage(LabCluster lab, Action<Decision> decided, Action<
 
     public Action Begins(Verb verb, Step step, Action done) => done;
 
-    public void Decided(Decision decision) => decided(decision);
+    public void Decided(Decision decision) => onDecided(decision);
 
     public void Fail(string why) => fail(why);
 

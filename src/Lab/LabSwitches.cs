@@ -11,9 +11,9 @@ namespace Ocf.Lab;
 internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 {
     // The exit codes of a fence agent. For "status", success means that the node is on.
-    private const int Done = 0;
-    private const int Error = 1;
-    private const int IsOff = 2;
+    private const int ExitSuccess = 0;
+    private const int ExitError = 1;
+    private const int ExitIsOff = 2;
 
     private readonly List<DeviceFault>[] _faults =
         [.. scenario.Cluster.Fencing.Select(_ => new List<DeviceFault>())];
@@ -24,7 +24,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     public bool AreHealthy => Array.TrueForAll(_faults, faults => faults.Count == 0);
 
     /// <summary>Injects a fault into a switch, and returns an action that ends the fault.</summary>
-    public Action Break(int device, DeviceFault fault)
+    public Action InjectFault(int device, DeviceFault fault)
     {
         _faults[device].Add(fault);
         return () => _faults[device].Remove(fault);
@@ -33,129 +33,134 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     /// <summary>
     /// Carries out a fence agent's request, and returns the agent's exit code once the switch has acted.
     /// </summary>
-    public async Task<int> HandleAsync(SwitchOrder order, CancellationToken gone)
+    public async Task<int> HandleAsync(SwitchOrder request, CancellationToken agentDisconnected)
     {
-        var found = await lab.Loop.InvokeAsync(() => Find(order)).ConfigureAwait(false);
-        if (found is not { } target) return Error;
-        return order.Action switch
+        var found = await lab.Loop.InvokeAsync(() => FindTarget(request)).ConfigureAwait(false);
+        if (found is not { } target) return ExitError;
+        return request.Action switch
         {
-            "off" => await OffAsync(order, target, gone).ConfigureAwait(false),
-            "reboot" when await OffAsync(order, target, gone).ConfigureAwait(false) != Done => Error,
-            "on" or "reboot" => await lab.Loop.InvokeAsync(() => On(target)).ConfigureAwait(false),
-            "status" => await StatusAsync(order, target, gone).ConfigureAwait(false),
-            "monitor" => Done,
-            _ => Error,
+            "off" => await OffAsync(request, target, agentDisconnected).ConfigureAwait(false),
+            "reboot" when await OffAsync(request, target, agentDisconnected).ConfigureAwait(false) != ExitSuccess =>
+                ExitError,
+            "on" or "reboot" => await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false),
+            "status" => await StatusAsync(request, target, agentDisconnected).ConfigureAwait(false),
+            "monitor" => ExitSuccess,
+            _ => ExitError,
         };
     }
 
     /// <summary>Returns the node and the device index that a request names, or null if either is unknown.</summary>
-    private (NodeId Node, int Device)? Find(SwitchOrder order)
+    private (NodeId Node, int Device)? FindTarget(SwitchOrder request)
     {
         for (var i = 0; i < scenario.Cluster.Fencing.Count; i++)
-            if (scenario.Cluster.Fencing[i].Id == order.Device && scenario.Cluster.FindNode(order.Plug) is { } node)
+            if (scenario.Cluster.Fencing[i].Id == request.Device && scenario.Cluster.FindNode(request.Plug) is { } node)
                 return (node, i);
         return null;
     }
 
-    private async Task<int> OffAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
+    private async Task<int> OffAsync(
+        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
-        var (fault, delay) = await lab.Loop.InvokeAsync(() => Ask(order, target)).ConfigureAwait(false);
+        var (fault, delay) = await lab.Loop.InvokeAsync(() => BeginOff(request, target)).ConfigureAwait(false);
         try
         {
             // A late switch carries out a request that it has accepted, even if the requesting node dies.
-            var giveUp = fault?.How == DeviceFaultKind.Late ? CancellationToken.None : gone;
-            await Task.Delay(delay, giveUp).ConfigureAwait(false);
+            var cancellation = fault?.How == DeviceFaultKind.Late ? CancellationToken.None : agentDisconnected;
+            await Task.Delay(delay, cancellation).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
-            return await lab.Loop.InvokeAsync(() => Answer(order, PowerOutcome.Unknown)).ConfigureAwait(false);
+            return await lab.Loop.InvokeAsync(() => RecordAnswer(request, PowerOutcome.Unknown)).ConfigureAwait(false);
         }
 
         return await lab.Loop.InvokeAsync(() => fault?.How switch
         {
-            DeviceFaultKind.Error => Answer(order, PowerOutcome.Failed),
-            DeviceFaultKind.Lie => Answer(order, PowerOutcome.Off),
-            DeviceFaultKind.WrongOutlet => CutWrong(order, target),
-            DeviceFaultKind.Late => Cut(order, target),
-            _ => CutIfAsked(order, target, gone),
+            DeviceFaultKind.Error => RecordAnswer(request, PowerOutcome.Failed),
+            DeviceFaultKind.Lie => RecordAnswer(request, PowerOutcome.Off),
+            DeviceFaultKind.WrongOutlet => CutWrongOutlet(request, target),
+            DeviceFaultKind.Late => Cut(request, target),
+            _ => CutIfRequesterAlive(request, target, agentDisconnected),
         }).ConfigureAwait(false);
     }
 
     /// <summary>Records an "off" request, and returns the fault that affects it, if any, and its duration.</summary>
-    private (DeviceFault? Fault, TimeSpan Delay) Ask(SwitchOrder order, (NodeId Node, int Device) target)
+    private (DeviceFault? Fault, TimeSpan Delay) BeginOff(SwitchOrder request, (NodeId Node, int Device) target)
     {
-        Note(order, FencingKind.Asked, PowerOutcome.Unknown);
-        Refresh(target.Node);
-        lab.Truth.SwitchesAtWork++;
-        var by = lab.Cluster.FindNode(order.By) ?? target.Node;
-        var fault = _faults[target.Device].Find(each => each.Concerns(by)
+        RecordFencing(request, FencingKind.Asked, PowerOutcome.Unknown);
+        ForgetStaleCuts(target.Node);
+        lab.Truth.PendingSwitchRequests++;
+        var requester = lab.Cluster.FindNode(request.By) ?? target.Node;
+        var fault = _faults[target.Device].Find(each => each.Concerns(requester)
             && (each.How != DeviceFaultKind.BoardDead || IsBoardDead(target)));
         if (fault is not null) fault.Remaining--;
-        var takes = fault?.How switch
+        var delay = fault?.How switch
         {
             null => lab.RandomSource.DrawTime(scenario.Devices[target.Device].OffTakes),
             DeviceFaultKind.Slow or DeviceFaultKind.Late => lab.RandomSource.DrawTime(fault.Takes),
             DeviceFaultKind.Hang or DeviceFaultKind.BoardDead => Timeout.InfiniteTimeSpan,
             _ => TimeSpan.Zero,
         };
-        return (fault, takes);
+        return (fault, delay);
     }
 
     /// <summary>Records the switch's answer, and returns the agent's exit code.</summary>
     /// <param name="outcome">Unknown if the agent has died, so that nobody receives the answer.</param>
-    private int Answer(SwitchOrder order, PowerOutcome outcome)
+    private int RecordAnswer(SwitchOrder request, PowerOutcome outcome)
     {
-        lab.Truth.SwitchesAtWork--;
-        Note(order, FencingKind.Answered, outcome);
-        return outcome == PowerOutcome.Off ? Done : Error;
+        lab.Truth.PendingSwitchRequests--;
+        RecordFencing(request, FencingKind.Answered, outcome);
+        return outcome == PowerOutcome.Off ? ExitSuccess : ExitError;
     }
 
-    private void Note(SwitchOrder order, FencingKind kind, PowerOutcome outcome)
+    private void RecordFencing(SwitchOrder request, FencingKind kind, PowerOutcome outcome)
     {
-        if (lab.Cluster.FindNode(order.By) is not { } by || lab.Cluster.FindNode(order.Plug) is not { } target) return;
-        lab.Truth.Fence(kind, by, target, outcome);
-        if (kind == FencingKind.Asked) lab.Report(by, new FenceAsked(target));
-        if (kind == FencingKind.Answered) lab.Report(by, new FenceAnswered(target, outcome));
+        if (lab.Cluster.FindNode(request.By) is not { } requester
+            || lab.Cluster.FindNode(request.Plug) is not { } target) return;
+        lab.Truth.RecordFencing(kind, requester, target, outcome);
+        if (kind == FencingKind.Asked) lab.Report(requester, new FenceAsked(target));
+        if (kind == FencingKind.Answered) lab.Report(requester, new FenceAnswered(target, outcome));
     }
 
-    private int CutIfAsked(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone) =>
-        gone.IsCancellationRequested || !lab.IsPowered(order.By)
-            ? Answer(order, PowerOutcome.Unknown)
-            : Cut(order, target);
+    private int CutIfRequesterAlive(
+        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected) =>
+        agentDisconnected.IsCancellationRequested || !lab.IsPowered(request.By)
+            ? RecordAnswer(request, PowerOutcome.Unknown)
+            : Cut(request, target);
 
-    private int CutWrong(SwitchOrder order, (NodeId Node, int Device) asked)
+    private int CutWrongOutlet(SwitchOrder request, (NodeId Node, int Device) target)
     {
-        CutSupply(Neighbour(asked), asked.Device, $"is fenced by {order.By}, which wanted {order.Plug}");
-        return Answer(order, PowerOutcome.Off);
+        CutSupply(
+            FindWrongOutletNode(target), target.Device, $"is fenced by {request.By}, which wanted {request.Plug}");
+        return RecordAnswer(request, PowerOutcome.Off);
     }
 
-    private int Cut(SwitchOrder order, (NodeId Node, int Device) asked)
+    private int Cut(SwitchOrder request, (NodeId Node, int Device) target)
     {
-        if (!CutSupply(asked.Node, asked.Device, $"is fenced by {order.By}"))
+        if (!CutSupply(target.Node, target.Device, $"is fenced by {request.By}"))
         {
-            lab.Truth.SwitchesAtWork--;
-            return Done; // The other power supply still feeds it.
+            lab.Truth.PendingSwitchRequests--;
+            return ExitSuccess; // The other power supply still feeds it.
         }
 
-        Note(order, FencingKind.Cut, PowerOutcome.Off);
-        return Answer(order, PowerOutcome.Off);
+        RecordFencing(request, FencingKind.Cut, PowerOutcome.Off);
+        return RecordAnswer(request, PowerOutcome.Off);
     }
 
     /// <summary>
     /// Cuts what this device controls. Returns true if the node is now fenced, and false if another power supply still
     /// feeds it.
     /// </summary>
-    private bool CutSupply(NodeId target, int device, string why)
+    private bool CutSupply(NodeId target, int device, string reason)
     {
         _cutByDevice[device] += target;
         if (LeavesPower(device))
         {
-            ReportPaths(target);
+            ReportStoragePaths(target);
             return true;
         }
 
         if (!AreSuppliesCut(target)) return false;
-        lab.CutPower(target, why);
+        lab.CutPower(target, reason);
         return true;
     }
 
@@ -166,7 +171,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     /// Forgets the cuts of a machine that has power although all its supplies were cut, because it has been powered on
     /// since.
     /// </summary>
-    private void Refresh(NodeId node)
+    private void ForgetStaleCuts(NodeId node)
     {
         if (!lab.Truth.HasPower(node) || !AreSuppliesCut(node)) return;
         for (var i = 0; i < _cutByDevice.Length; i++)
@@ -174,34 +179,36 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
                 _cutByDevice[i] -= node;
     }
 
-    private int On((NodeId Node, int Device) target)
+    private int SwitchOn((NodeId Node, int Device) target)
     {
         if (!LeavesPower(target.Device))
         {
             lab.PowerOn(target.Node);
-            return Done;
+            return ExitSuccess;
         }
 
         _cutByDevice[target.Device] -= target.Node;
-        ReportPaths(target.Node);
-        return Done;
+        ReportStoragePaths(target.Node);
+        return ExitSuccess;
     }
 
     /// <summary>Whether a device fences by cutting something other than the power, such as storage.</summary>
     private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
 
-    private void ReportPaths(NodeId node) =>
-        lab.Truth.StorageChanged(node, each => _cutByDevice[each.Index].Contains(node));
+    private void ReportStoragePaths(NodeId node) =>
+        lab.Truth.RecordStorageChange(node, each => _cutByDevice[each.Index].Contains(node));
 
-    private async Task<int> StatusAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
+    private async Task<int> StatusAsync(
+        SwitchOrder request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
-        var isSilent = await lab.Loop.InvokeAsync(() => Has(DeviceFaultKind.BoardDead, target) && IsBoardDead(target))
-            .ConfigureAwait(false);
-        if (isSilent) await Task.Delay(Timeout.Infinite, gone).ConfigureAwait(false);
-        return await lab.Loop.InvokeAsync(() => Status(order, target)).ConfigureAwait(false);
+        var isSilent =
+            await lab.Loop.InvokeAsync(() => HasFault(DeviceFaultKind.BoardDead, target) && IsBoardDead(target))
+                .ConfigureAwait(false);
+        if (isSilent) await Task.Delay(Timeout.Infinite, agentDisconnected).ConfigureAwait(false);
+        return await lab.Loop.InvokeAsync(() => GetStatus(request, target)).ConfigureAwait(false);
     }
 
-    private bool Has(DeviceFaultKind how, (NodeId Node, int Device) target) =>
+    private bool HasFault(DeviceFaultKind how, (NodeId Node, int Device) target) =>
         _faults[target.Device].Exists(each => each.How == how && each.Remaining != 0);
 
     // The management board keeps its power if it was the board itself that switched the chassis off.
@@ -209,27 +216,27 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         !lab.Truth.HasPower(target.Node) && !_cutByDevice[target.Device].Contains(target.Node);
 
     // Returns the device's next target, as if two cables were swapped, or the same node if there is no other.
-    private NodeId Neighbour((NodeId Node, int Device) asked)
+    private NodeId FindWrongOutletNode((NodeId Node, int Device) target)
     {
         NodeId? first = null;
-        foreach (var node in scenario.Cluster.Fencing[asked.Device].Targets)
+        foreach (var node in scenario.Cluster.Fencing[target.Device].Targets)
         {
-            if (node.Index > asked.Node.Index) return node;
+            if (node.Index > target.Node.Index) return node;
             first ??= node;
         }
 
-        return first ?? asked.Node;
+        return first ?? target.Node;
     }
 
-    private int Status(SwitchOrder order, (NodeId Node, int Device) target)
+    private int GetStatus(SwitchOrder request, (NodeId Node, int Device) target)
     {
-        var seen = Has(DeviceFaultKind.WrongOutlet, target) ? Neighbour(target) : target.Node;
+        var observedNode = HasFault(DeviceFaultKind.WrongOutlet, target) ? FindWrongOutletNode(target) : target.Node;
         // A switch that lies about the cut lies about the state as well, as one with a stuck relay does.
-        var lies = _faults[target.Device].Exists(each => each.How == DeviceFaultKind.Lie);
-        if (lies && lab.Cluster.FindNode(order.By) is { } by)
-            lab.Report(by, new FenceAnswered(target.Node, PowerOutcome.Off));
-        Refresh(seen);
-        var isDark = !LeavesPower(target.Device) && !lab.Truth.HasPower(seen);
-        return lies || isDark || _cutByDevice[target.Device].Contains(seen) ? IsOff : Done;
+        var isLying = _faults[target.Device].Exists(each => each.How == DeviceFaultKind.Lie);
+        if (isLying && lab.Cluster.FindNode(request.By) is { } requester)
+            lab.Report(requester, new FenceAnswered(target.Node, PowerOutcome.Off));
+        ForgetStaleCuts(observedNode);
+        var isPoweredOff = !LeavesPower(target.Device) && !lab.Truth.HasPower(observedNode);
+        return isLying || isPoweredOff || _cutByDevice[target.Device].Contains(observedNode) ? ExitIsOff : ExitSuccess;
     }
 }

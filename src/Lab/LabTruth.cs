@@ -13,7 +13,7 @@ namespace Ocf.Lab;
 /// own reports. Two nodes never report at the same instant, so facts that need a simultaneous snapshot
 /// (<see cref="IExactTruth"/>) are not available.
 /// </summary>
-internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepDone) : IProgramTruth
+internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, bool> isStepDone) : IProgramTruth
 {
     private readonly NodeStatus?[] _statuses = new NodeStatus?[lab.Nodes.Length];
     private readonly NodeReport[] _reports = new NodeReport[lab.Nodes.Length];
@@ -30,13 +30,13 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     // For each node and each disk that it has had, the lowest incarnation number possible on that disk.
     private readonly List<ulong>[] _firstIncarnations = [.. lab.Nodes.Select(_ => new List<ulong> { 0 })];
     private readonly bool[] _wasBroken = new bool[lab.Cluster.Resources.Count];
-    private readonly List<InstalledView> _installed = [];
-    private readonly WitnessLog _log = new(log);
+    private readonly List<InstalledView> _newlyInstalledViews = [];
+    private readonly AgentActionLog _actionLog = new(actionLogPath);
     private NodeSet _up;
     private NodeSet _withoutStorage;
 
     /// <summary>The number of "off" requests that the power switches have not answered yet.</summary>
-    public int SwitchesAtWork { get; set; }
+    public int PendingSwitchRequests { get; set; }
 
     public ClusterConfiguration Cluster => lab.Cluster;
 
@@ -44,15 +44,15 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public FencingHistory Fencing { get; } = new(lab.Nodes.Length);
 
-    public IReadOnlyList<InstalledView> NewlyInstalled => _installed;
+    public IReadOnlyList<InstalledView> NewlyInstalled => _newlyInstalledViews;
 
     public IReadOnlyList<IClientTimes> Clients { get; set; } = [];
 
-    public IReadOnlyList<RaisedEvent> NewlyRaised => lab.Clients.Talk;
+    public IReadOnlyList<RaisedEvent> NewlyRaised => lab.Clients.ClientEvents;
 
     public IReadOnlyDictionary<string, List<EntryHolder>> Holders => lab.Clients.Holders;
 
-    public string? WrongAnswer => lab.Operator.Offence ?? lab.Clients.Offence;
+    public string? WrongAnswer => lab.Operator.FirstMissedAnswer ?? lab.Clients.FirstWrongAnswer;
 
     public bool AreSwitchesHealthy => lab.Switches.AreHealthy;
 
@@ -73,7 +73,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public int ResourceCount => _resources.Length;
 
-    public bool Stable => lab.Records ? lab.Rest.IsAtRest : SwitchesAtWork == 0 && IsWhole();
+    public bool Stable => lab.IsRecording ? lab.Rest.IsAtRest : PendingSwitchRequests == 0 && IsConverged();
 
     public ResourceTruth Resource(int resource) => _resources[resource];
 
@@ -86,10 +86,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool HasStorage(NodeId node) => !_withoutStorage.Contains(node);
 
     /// <summary>Records that a fence device has removed or restored a node's access to the shared storage.</summary>
-    public void StorageChanged(NodeId node, Predicate<FencingDevice> hasCut)
+    public void RecordStorageChange(NodeId node, Predicate<FencingDevice> hasCut)
     {
-        var has = !lab.Cluster.Fencing.Any(device => device.LeavesPower && hasCut(device));
-        _withoutStorage = has ? _withoutStorage - node : _withoutStorage + node;
+        var hasStorage = !lab.Cluster.Fencing.Any(device => device.LeavesPower && hasCut(device));
+        _withoutStorage = hasStorage ? _withoutStorage - node : _withoutStorage + node;
         foreach (var resource in lab.Cluster.Resources)
         foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[resource.Index], _promotions[resource.Index]])
         {
@@ -98,7 +98,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         }
     }
 
-    public bool IsUp(NodeId node) => lab.Nodes[node.Index].Daemon != 0;
+    public bool IsUp(NodeId node) => lab.Nodes[node.Index].DaemonProcessId != 0;
 
     public bool IsWell(NodeId node) => IsUp(node) && !lab.Nodes[node.Index].IsPaused;
 
@@ -115,7 +115,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public int DiskOf(NodeId node, ulong incarnation) =>
         _firstIncarnations[node.Index].FindLastIndex(first => first <= incarnation);
 
-    public int NewestLevelOf(NodeId node) => lab.Nodes[node.Index].Runs.NewestLevel;
+    public int NewestLevelOf(NodeId node) => lab.Nodes[node.Index].RunningProgram.NewestLevel;
 
     public bool AreInContact(NodeId left, NodeId right) =>
         lab.Network.Cables.AreHealthy(left, right);
@@ -190,7 +190,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         return count;
     }
 
-    public bool StepDone(int step) => stepDone(step);
+    public bool StepDone(int step) => isStepDone(step);
 
     public TimeSpan? TroubledSince(NodeId node) => _troubledSince[node.Index];
 
@@ -209,19 +209,19 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     {
         _reports[node.Index] = report;
         if (report.View is { } installed)
-            _installed.Add(new InstalledView(node, lab.Nodes[node.Index].Incarnation, installed));
+            _newlyInstalledViews.Add(new InstalledView(node, lab.Nodes[node.Index].Incarnation, installed));
     }
 
-    public void Fence(FencingKind kind, NodeId by, NodeId target, PowerOutcome outcome) =>
+    public void RecordFencing(FencingKind kind, NodeId by, NodeId target, PowerOutcome outcome) =>
         Fencing.Add(new FencingEntry(Now, kind, by, target, outcome));
 
     /// <summary>Records that a machine has been powered on or off. Losing power ends all its resources.</summary>
-    public void Powered(NodeId node, bool on)
+    public void RecordPower(NodeId node, bool isOn)
     {
-        Forget(node);
-        if (on)
+        ClearReports(node);
+        if (isOn)
         {
-            Fence(FencingKind.Restored, node, node, PowerOutcome.On);
+            RecordFencing(FencingKind.Restored, node, node, PowerOutcome.On);
             return;
         }
 
@@ -233,13 +233,14 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         }
     }
 
-    public void DaemonEnded(NodeId node)
+    public void RecordDaemonEnded(NodeId node)
     {
-        Forget(node);
+        ClearReports(node);
         MarkTroubled(node);
     }
 
-    public void DiskReplaced(NodeId node) => _firstIncarnations[node.Index].Add(_lastIncarnations[node.Index] + 1);
+    public void RecordDiskReplaced(NodeId node) =>
+        _firstIncarnations[node.Index].Add(_lastIncarnations[node.Index] + 1);
 
     public void MarkTroubled(NodeId node) => _troubledSince[node.Index] ??= lab.Loop.Now;
 
@@ -248,10 +249,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     /// <summary>Reads the log of agent actions and all state files. Returns true if anything has changed.</summary>
     public bool Check()
     {
-        var changed = lab.Clients.Check() || _installed.Count > 0;
-        foreach (var entry in _log.ReadNew())
+        var changed = lab.Clients.DeliverAnswers() || _newlyInstalledViews.Count > 0;
+        foreach (var entry in _actionLog.ReadNew())
         {
-            Apply(entry);
+            ApplyAgentAction(entry);
             changed = true;
         }
 
@@ -266,7 +267,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
         var up = NodeSet.Empty;
         foreach (var node in lab.Nodes)
-            if (node.Daemon != 0)
+            if (node.DaemonProcessId != 0)
                 up += node.Id;
         changed |= up != _up;
         _up = up;
@@ -276,8 +277,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     /// <summary>Clears the lists of new events, after all observers have seen them.</summary>
     public void Observed()
     {
-        _installed.Clear();
-        lab.Clients.Talk.Clear();
+        _newlyInstalledViews.Clear();
+        lab.Clients.ClientEvents.Clear();
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }
@@ -294,7 +295,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     }
 
     /// <summary>Whether all powered machines share one view whose coordinator has nothing left to do.</summary>
-    private bool IsWhole()
+    private bool IsConverged()
     {
         var powered = NodeSet.Empty;
         foreach (var node in lab.Nodes)
@@ -306,14 +307,14 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
             && ReportOf(view.Coordinator).IsIdle;
     }
 
-    private void Forget(NodeId node)
+    private void ClearReports(NodeId node)
     {
         _statuses[node.Index] = null;
         _reports[node.Index] = default;
     }
 
     /// <summary>Records the beginning or end of an agent's action in the state of its resource and its role.</summary>
-    private void Apply(WitnessEntry entry)
+    private void ApplyAgentAction(WitnessEntry entry)
     {
         if (lab.Cluster.FindNode(entry.Node) is not { } node) return;
         foreach (var resource in lab.Cluster.Resources)

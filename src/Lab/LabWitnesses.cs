@@ -12,14 +12,14 @@ namespace Ocf.Lab;
 internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folder, ClusterKey key)
 {
     /// <summary>The name of a link in a node's shared folder. While it exists, the node's heuristics fail.</summary>
-    private const string FailingHeuristics = "heuristics-fail";
+    private const string FailingHeuristicsLink = "heuristics-fail";
 
     private readonly Dictionary<string, LabArbiter> _arbiters = [];
     private readonly Dictionary<string, string> _disks = [];
     private readonly List<WitnessFault> _faults = [];
 
     /// <summary>Returns why the lab cannot inject a fault, or null if it can.</summary>
-    public static string? WhyNot(WitnessFault fault, ClusterConfiguration cluster) => fault.How switch
+    public static string? WhyUnsupported(WitnessFault fault, ClusterConfiguration cluster) => fault.How switch
     {
         WitnessFaultKind.Slow => "nothing here delays packets or disks; 'how: cut' can be done",
         WitnessFaultKind.CrashOnWrite => "nothing here stops a witness just after a write; 'how: down' can be done",
@@ -30,24 +30,26 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     /// <summary>
     /// Returns the options with the lab's witnesses in place of the scenario's. Each is created on first use.
     /// </summary>
-    public QuorumOptions Provide(QuorumOptions quorum)
+    public QuorumOptions SubstituteWitnesses(QuorumOptions quorum)
     {
         if (quorum.Device is { } device)
             quorum = quorum with
             {
-                Device = device with { Arbiter = ArbiterFor(device.Arbiter.Host), Heuristics = HeuristicsOf(device) },
+                Device = device with { Arbiter = GetOrCreateArbiter(device.Arbiter.Host),
+                    Heuristics = SubstituteHeuristics(device) },
             };
         if (quorum.Disk is { } disk)
             quorum = quorum with
             {
-                Disk = disk with { Devices = [.. disk.Devices.Select(DiskFor)], Heuristics = HeuristicsOf(disk) },
+                Disk = disk with { Devices = [.. disk.Devices.Select(GetOrCreateDisk)],
+                    Heuristics = SubstituteHeuristics(disk) },
             };
-        if (quorum.Witness is not null) Apply();
+        if (quorum.Witness is not null) ApplyFaults();
         return quorum;
     }
 
     /// <summary>Injects a fault, and returns an action that ends it.</summary>
-    public Action Break(WitnessFault fault)
+    public Action InjectFault(WitnessFault fault)
     {
         if (fault.How == WitnessFaultKind.Wipe)
         {
@@ -59,30 +61,30 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             _faults.Add(fault);
         }
 
-        Apply();
+        ApplyFaults();
         return () =>
         {
-            if (_faults.Remove(fault)) Apply();
+            if (_faults.Remove(fault)) ApplyFaults();
         };
     }
 
-    private static HeuristicsOptions HeuristicsOf(WitnessOptions witness) => witness.Heuristics with
+    private static HeuristicsOptions SubstituteHeuristics(WitnessOptions witness) => witness.Heuristics with
     {
         Commands =
         [
             .. from command in witness.Heuristics.Commands
-               select KeyValuePair.Create(command.Key, $"test ! -L {LabNode.SharedInside}/{FailingHeuristics}"),
+               select KeyValuePair.Create(command.Key, $"test ! -L {LabNode.SharedInside}/{FailingHeuristicsLink}"),
         ],
     };
 
     private static void SetLink(LabNode node, string name, string target, bool exists)
     {
-        var link = new FileInfo(Path.Combine(Directory.CreateDirectory(node.Shared).FullName, name));
+        var link = new FileInfo(Path.Combine(Directory.CreateDirectory(node.SharedFolder).FullName, name));
         if (!exists) link.Delete();
         else if (link.LinkTarget is null) link.CreateAsSymbolicLink(target);
     }
 
-    private ArbiterAddress ArbiterFor(string host)
+    private ArbiterAddress GetOrCreateArbiter(string host)
     {
         var number = _arbiters.Count;
         if (!_arbiters.ContainsKey(host))
@@ -90,7 +92,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
         return _arbiters[host].Address;
     }
 
-    private string DiskFor(string device)
+    private string GetOrCreateDisk(string device)
     {
         if (_disks.TryAdd(device, $"{folder}/quorum-disk-{_disks.Count}"))
         {
@@ -101,26 +103,26 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
         return $"{LabNode.SharedInside}/{Path.GetFileName(_disks[device])}";
     }
 
-    private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(replaces: true);
+    private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(overwrite: true);
 
-    private bool Has(WitnessFaultKind how, string name, NodeId? node = null) =>
+    private bool HasFault(WitnessFaultKind how, string name, NodeId? node = null) =>
         _faults.Exists(fault => fault.How == how && fault.Affects(name, node));
 
     /// <summary>
     /// Whether to drop the node's packets to and from an arbiter. A hang that affects only some nodes is emulated by a
     /// cut, because TCP retransmits what is dropped.
     /// </summary>
-    private bool IsCut(string host, NodeId node) => Has(WitnessFaultKind.Cut, host, node)
-        || (Has(WitnessFaultKind.Hang, host, node) && !Has(WitnessFaultKind.Hang, host));
+    private bool IsCut(string host, NodeId node) => HasFault(WitnessFaultKind.Cut, host, node)
+        || (HasFault(WitnessFaultKind.Hang, host, node) && !HasFault(WitnessFaultKind.Hang, host));
 
     /// <summary>Makes the arbiter processes, the packet filter and the nodes' links match the current faults.</summary>
-    private void Apply()
+    private void ApplyFaults()
     {
         var rules = "";
         foreach (var (host, arbiter) in _arbiters)
         {
-            if (Has(WitnessFaultKind.Down, host)) arbiter.Kill();
-            else arbiter.Run(isPaused: Has(WitnessFaultKind.Hang, host));
+            if (HasFault(WitnessFaultKind.Down, host)) arbiter.Kill();
+            else arbiter.Run(isPaused: HasFault(WitnessFaultKind.Hang, host));
             foreach (var node in nodes.Where(node => IsCut(host, node.Id)))
             {
                 var address = LabNetwork.AddressOf(node.Id, network: 0);
@@ -135,12 +137,12 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             + $"chain out {{ type filter hook output priority 0; {rules}}}; }}'");
         foreach (var node in nodes)
         {
-            var own = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true).ToList();
-            var hasFailingHeuristics = own.Exists(fault => fault.How == WitnessFaultKind.Heuristics);
-            SetLink(node, FailingHeuristics, "/dev/null", hasFailingHeuristics);
+            var nodeFaults = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true).ToList();
+            var hasFailingHeuristics = nodeFaults.Exists(fault => fault.How == WitnessFaultKind.Heuristics);
+            SetLink(node, FailingHeuristicsLink, "/dev/null", hasFailingHeuristics);
             foreach (var (device, file) in _disks)
             {
-                var isUnreachable = own.Exists(
+                var isUnreachable = nodeFaults.Exists(
                     fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(device, node.Id));
                 SetLink(node, Path.GetFileName(file), file, exists: !isUnreachable);
             }

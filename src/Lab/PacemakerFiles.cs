@@ -18,7 +18,7 @@ internal static class PacemakerFiles
     /// <summary>
     /// Corosync settings that keep a node from using the host's watchdog, real-time scheduler and control groups.
     /// </summary>
-    private const string SharedHost = """
+    private const string SharedHostSettings = """
         logging {
             to_stderr: yes
             to_syslog: no
@@ -33,19 +33,20 @@ internal static class PacemakerFiles
 
         """;
 
-    public static string Corosync(ClusterConfiguration cluster) => CorosyncWriter.Write(cluster) + SharedHost;
+    public static string CreateCorosyncConf(ClusterConfiguration cluster) =>
+        CorosyncWriter.Write(cluster) + SharedHostSettings;
 
-    public static XElement Cib(ClusterConfiguration cluster)
+    public static XElement CreateCib(ClusterConfiguration cluster)
     {
         FencingDevice[] devices = [.. cluster.Fencing.Select(device => device with { Agent = FenceAgent })];
         var cib = XElement.Parse(new ClusterExport(cluster with { Fencing = devices }).Cib);
         // Pacemaker would throttle each node by the load and the processors of the host.
-        Set(cib, "load-threshold", "10000%");
-        Set(cib, "node-action-limit", $"{cluster.Properties.NodeActionLimit}");
-        foreach (var kind in (string[])["input", "warn", "error"]) Set(cib, $"pe-{kind}-series-max", "0");
+        SetClusterOption(cib, "load-threshold", "10000%");
+        SetClusterOption(cib, "node-action-limit", $"{cluster.Properties.NodeActionLimit}");
+        foreach (var kind in (string[])["input", "warn", "error"]) SetClusterOption(cib, $"pe-{kind}-series-max", "0");
         // Without a feature set crm_diff writes an old format, which applies only to the very same document.
         cib.Add(new XAttribute("crm_feature_set", "3.10.0"), new XElement("status"));
-        NameByContent(cib);
+        AssignContentIds(cib);
         return cib;
     }
 
@@ -53,17 +54,17 @@ internal static class PacemakerFiles
     /// Returns the CIB without resources, for the nodes' first start. Pacemaker does not wait for all nodes, so with
     /// resources the first placement would depend on which node joins last.
     /// </summary>
-    public static XElement Emptied(XElement whole)
+    public static XElement WithoutResources(XElement fullCib)
     {
-        var cib = new XElement(whole);
+        var cib = new XElement(fullCib);
         cib.Descendants("resources").Concat(cib.Descendants("constraints")).Elements().Remove();
         cib.Descendants("fencing-topology").Remove();
-        Set(cib, "stonith-enabled", "false");
-        Set(cib, "dc-deadtime", "2s");
+        SetClusterOption(cib, "stonith-enabled", "false");
+        SetClusterOption(cib, "dc-deadtime", "2s");
         return cib;
     }
 
-    private static void Set(XElement cib, string name, string value)
+    private static void SetClusterOption(XElement cib, string name, string value)
     {
         var options = cib.Descendants("cluster_property_set").Single();
         options.Elements().Where(each => each.Attribute("name")?.Value == name).Remove();
@@ -76,9 +77,9 @@ internal static class PacemakerFiles
     /// Replaces the export's numbered ids with ids derived from content, so that they stay stable. A change is applied
     /// as a diff, which must not touch unchanged elements, or it would undo what commands have set in them.
     /// </summary>
-    private static void NameByContent(XElement cib)
+    private static void AssignContentIds(XElement cib)
     {
-        var taken = new HashSet<string>();
+        var usedContents = new HashSet<string>();
         foreach (var element in cib.Descendants())
         {
             if (element.Attribute("id") is not { } id || !id.Value.StartsWith("Ocf-", StringComparison.Ordinal))
@@ -86,7 +87,7 @@ internal static class PacemakerFiles
             var content = $"{element.Ancestors().Attributes("id").FirstOrDefault()} {element.Name} "
                 + string.Concat(element.Attributes().Where(each => each.Name.LocalName is not ("id" or "value")));
             // Elements with the same content are told apart by their order.
-            while (!taken.Add(content)) content += "+";
+            while (!usedContents.Add(content)) content += "+";
             id.Value = $"lab-{Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(content)), 0, 6)}";
         }
     }

@@ -9,21 +9,21 @@ namespace Ocf.Lab;
 /// </summary>
 internal static class PacemakerLimits
 {
-    private static readonly (string Tool, string Package)[] Needed =
+    private static readonly (string Tool, string Package)[] RequiredTools =
     [
         ("/usr/sbin/pacemakerd", "pacemaker"), ("/usr/sbin/corosync", "corosync"),
         ("/usr/sbin/crm_resource", "pacemaker-cli-utils"), ($"/usr/sbin/{PacemakerFiles.FenceAgent}", "fence-agents"),
     ];
 
     /// <summary>Actions on the machines themselves, which work with either cluster stack.</summary>
-    private static readonly Act[] Physical =
+    private static readonly Act[] PhysicalActs =
     [
         Act.CutLinks, Act.ThinLinks, Act.KillProcess, Act.SwitchPower, Act.PauseProcess, Act.BreakSwitch,
         Act.BreakAgent, Act.EndResource, Act.ByHand,
     ];
 
     /// <summary>The functions of conditions that the lab could answer only from the status of Ocf.</summary>
-    private static readonly string[] OwnFacts =
+    private static readonly string[] OcfOnlyFacts =
     [
         "failcount", "level", "impaired", "group_members", "revision", "commits", "attributes", "locks", "grants",
         "deadlocks", "awaited",
@@ -32,22 +32,23 @@ internal static class PacemakerLimits
     /// <summary>
     /// Returns a message that names a missing tool and how to install it, or null if none is missing.
     /// </summary>
-    public static string? Missing() => Needed.Where(each => !File.Exists(each.Tool))
+    public static string? FindMissingTool() => RequiredTools.Where(each => !File.Exists(each.Tool))
         .Select(each => $"{each.Tool} is missing; install it with: apt-get install {each.Package}").FirstOrDefault();
 
     /// <summary>Returns a message for each part of the scenario that cannot run on Pacemaker.</summary>
-    public static IEnumerable<string> Of(Scenario scenario) => Refused(scenario).Distinct().Select(each =>
-        $"{scenario.FileName}{(each.Line > 0 ? $":{each.Line}" : "")}: {each.What} cannot be played on Pacemaker: "
-        + each.Why);
+    public static IEnumerable<string> FindUnsupported(Scenario scenario) =>
+        ListRefusals(scenario).Distinct().Select(each =>
+            $"{scenario.FileName}{(each.Line > 0 ? $":{each.Line}" : "")}: {each.What} cannot be played on Pacemaker: "
+            + each.Why);
 
     /// <summary>Whether an invariant applies to Pacemaker. Most concern only Ocf's protocols and policies.</summary>
     public static bool IsJudged(Promise invariant) => invariant.Id is "no-split-brain" or "fence-before-takeover";
 
     /// <summary>Returns warnings about settings that cannot be exported to Pacemaker unchanged.</summary>
-    public static IEnumerable<string> Warnings(Scenario scenario) =>
-        new ClusterExport(LabClusterFile.Deploy(scenario.Cluster, new ClusterChange(), records: false)).Warnings;
+    public static IEnumerable<string> GetExportWarnings(Scenario scenario) =>
+        new ClusterExport(LabClusterFile.Deploy(scenario.Cluster, new ClusterChange(), isRecording: false)).Warnings;
 
-    private static IEnumerable<(int Line, string What, string Why)> Refused(Scenario scenario)
+    private static IEnumerable<(int Line, string What, string Why)> ListRefusals(Scenario scenario)
     {
         var cluster = scenario.Cluster;
         if (!cluster.RemoteNodes.IsEmpty) yield return (0, "a remote node", "the lab runs no pacemaker-remoted");
@@ -65,15 +66,15 @@ internal static class PacemakerLimits
         foreach (var verb in step.Verb.Parts(cluster))
         {
             conditions.AddRange(step.Trigger.When, (verb as Wait)?.Until);
-            if (WhyNot(verb) is { } why) yield return (step.Line, $"{verb.Kind}", why);
+            if (WhyUnsupported(verb) is { } reason) yield return (step.Line, $"{verb.Kind}", reason);
         }
 
         foreach (var condition in conditions.OfType<Condition>())
-        foreach (var fact in OwnFacts.Where(condition.Asks))
+        foreach (var fact in OcfOnlyFacts.Where(condition.CallsFunction))
             yield return (condition.Line, $"'{fact}'", "the lab reads that from the status of Ocf");
     }
 
-    private static string? WhyNot(Verb verb) => verb switch
+    private static string? WhyUnsupported(Verb verb) => verb switch
     {
         Scenarios.Config { Change: ConfigChange.Reload } =>
             "it reloads only after a change; use 'edit: resource update ID reloadable=1'",
@@ -87,7 +88,7 @@ internal static class PacemakerLimits
             or Unmove or Scenarios.Config or Scenarios.Attribute or EditCluster or Reconfigure or Restart
             or LeaveCluster or ClusterStop => null,
         // Any other verb must act only on the machines. An action that no lab supports is left to LabLimits to report.
-        _ => verb.Needs.All(act => Physical.Contains(act) || LabLimits.WhyNot(act) is not null)
+        _ => verb.Needs.All(act => PhysicalActs.Contains(act) || LabLimits.WhyUnsupported(act) is not null)
             ? null
             : "the lab has no command of Pacemaker for it",
     };

@@ -79,9 +79,9 @@ internal sealed class PacemakerLog(string path)
     }
 
     /// <summary>Returns the words that follow a marker in a line, or none if the line lacks the marker.</summary>
-    private static string[] WordsAfter(string mark, string line)
+    private static string[] WordsAfter(string marker, string line)
     {
-        var at = line.IndexOf(mark, StringComparison.Ordinal);
-        return at >= 0 ? line[(at + mark.Length)..].Split(' ') : [];
+        var at = line.IndexOf(marker, StringComparison.Ordinal);
+        return at >= 0 ? line[(at + marker.Length)..].Split(' ') : [];
     }
 }

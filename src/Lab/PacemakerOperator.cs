@@ -7,35 +7,36 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>Carries out a scenario's operator commands with Pacemaker's own tools.</summary>
-/// <param name="stopping">
+/// <param name="stoppingFlagFile">
 /// A flag file. While it exists, each node keeps Corosync running after Pacemaker has exited.
 /// </param>
-internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string stopping)
+internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string stoppingFlagFile)
 {
     private const string PidFile = "/run/pacemakerd.pid";
-    private const string Leave = $"kill $(cat {PidFile})";
+    private const string LeaveCommand = $"kill $(cat {PidFile})";
 
-    private int _open;
+    private int _pendingCount;
 
-    public bool IsAtWork => _open > 0;
+    public bool IsBusy => _pendingCount > 0;
 
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents.Add(action, node, subject, overtakes: IsAtWork, hasLifetime: lifetime != default);
-        var speaker = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
-        var until = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
-        Run(speaker, LineOf(action, lab[node].Name, subject) + until);
+        lab.Truth.Intents.Add(action, node, subject, overtakes: IsBusy, hasLifetime: lifetime != default);
+        var contactNode = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
+        var lifetimeOption = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
+        Run(contactNode, BuildCommandLine(action, lab[node].Name, subject) + lifetimeOption);
     }
 
-    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> onDone)
     {
         switch (request)
         {
             case SetAttribute set:
-                Run(lab[node], LineOf(set), isDone => then(isDone ? new AttributeSet(StateOutcome.Done) : null));
+                Run(lab[node], BuildCommandLine(set), isDone =>
+                    onDone(isDone ? new AttributeSet(StateOutcome.Done) : null));
                 break;
             case StopCluster:
-                StopAll(lab.Truth.ViewOf(node)?.Nodes ?? NodeSet.Empty + node, then);
+                StopAll(lab.Truth.ViewOf(node)?.Nodes ?? NodeSet.Empty + node, onDone);
                 break;
             default:
                 throw new InvariantViolation($"Pacemaker was asked for {request}, which was to be refused");
@@ -45,9 +46,9 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
     /// <summary>Prefers a healthy node with quorum, and then any node whose daemon runs.</summary>
     private LabNode ChooseContactNode() =>
         lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))
-        ?? lab.Nodes.FirstOrDefault(each => each.Daemon != 0, lab.Nodes[0]);
+        ?? lab.Nodes.FirstOrDefault(each => each.DaemonProcessId != 0, lab.Nodes[0]);
 
-    private static string LineOf(SetAttribute set)
+    private static string BuildCommandLine(SetAttribute set)
     {
         var tool = set.Name.Scope == AttributeName.Transient
             ? $"attrd_updater --delay {(long)set.Delay.TotalMilliseconds}ms"
@@ -56,9 +57,9 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         return tool + $" --node {set.Name.Owner} --name {LabShell.Quote(set.Name.Name)} " + operation;
     }
 
-    private string LineOf(OperatorAction action, string node, int subject) => action switch
+    private string BuildCommandLine(OperatorAction action, string node, int subject) => action switch
     {
-        OperatorAction.Leave => Leave,
+        OperatorAction.Leave => LeaveCommand,
         OperatorAction.Standby => $"crm_attribute --node {node} --name standby --update on",
         OperatorAction.Unstandby => $"crm_attribute --node {node} --name standby --delete",
         OperatorAction.Maintenance => $"crm_attribute --node {node} --name maintenance --update on",
@@ -90,29 +91,29 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         return $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
     }
 
-    private void StopAll(NodeSet nodes, Action<ClientAnswer?> then)
+    private void StopAll(NodeSet nodes, Action<ClientAnswer?> onDone)
     {
-        File.WriteAllText(stopping, "");
+        File.WriteAllText(stoppingFlagFile, "");
         var running = nodes.Count;
         foreach (var node in nodes)
-            Run(lab[node], $"{Leave}; while [ -e {PidFile} ]; do sleep 0.2; done", _ =>
+            Run(lab[node], $"{LeaveCommand}; while [ -e {PidFile} ]; do sleep 0.2; done", _ =>
             {
                 running--;
                 if (running > 0) return;
-                File.Delete(stopping);
-                then(new OrderAnswered(OperatorOutcome.Done, Why: ""));
+                File.Delete(stoppingFlagFile);
+                onDone(new OrderAnswered(OperatorOutcome.Done, Why: ""));
             });
     }
 
-    private void Run(LabNode speaker, string line, Action<bool>? then = null)
+    private void Run(LabNode contactNode, string commandLine, Action<bool>? onDone = null)
     {
-        _open++;
-        shell.Start(speaker.Enter(line), result => lab.Loop.Post(() =>
+        _pendingCount++;
+        shell.Start(contactNode.CommandToRunInside(commandLine), result => lab.Loop.Post(() =>
         {
-            _open--;
+            _pendingCount--;
             var isDone = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(line, result.LastErrorLine));
-            then?.Invoke(isDone);
+            if (!isDone) lab.Report(node: null, CommandStory.NoEffect(commandLine, result.LastErrorLine));
+            onDone?.Invoke(isDone);
         }));
     }
 }

@@ -20,14 +20,14 @@ internal sealed class PacemakerStack
         _shell = shell;
         _labFolder = folder;
         _folder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
-        _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.Log))];
+        _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.LogFile))];
         Operator = new PacemakerOperator(lab, shell, $"{_folder}/stopping");
-        var empty = PacemakerFiles.Emptied(PacemakerFiles.Cib(lab.Deployed)).ToString();
+        var empty = PacemakerFiles.WithoutResources(PacemakerFiles.CreateCib(lab.Deployed)).ToString();
         File.WriteAllText($"{_folder}/empty.xml", empty);
         File.WriteAllText($"{_folder}/cib.xml", empty);
-        File.WriteAllText($"{_folder}/corosync.conf", PacemakerFiles.Corosync(lab.Deployed));
+        File.WriteAllText($"{_folder}/corosync.conf", PacemakerFiles.CreateCorosyncConf(lab.Deployed));
         File.WriteAllBytes($"{_folder}/authkey", RandomNumberGenerator.GetBytes(256));
-        LabScripts.Install($"{_folder}/node", LabScripts.Embedded("pacemaker-node.sh"));
+        LabScripts.Install($"{_folder}/node", LabScripts.ReadEmbedded("pacemaker-node.sh"));
         LabScripts.Install($"{_folder}/fence", $"#!/bin/sh\nexec {lab.Agents.FenceFolder}/fence_ocf_lab\n");
         shell.Run($"chmod -R a+rX {lab.Agents.Root}/resource.d");
     }
@@ -47,10 +47,10 @@ internal sealed class PacemakerStack
     public void Configure() => _shell.Run(CommandToApply(_lab.Deployed, _lab.Nodes[0]));
 
     /// <summary>The command that applies the difference from the last configuration, as <c>pcs</c> does.</summary>
-    public string CommandToApply(ClusterConfiguration next, LabNode speaker)
+    public string CommandToApply(ClusterConfiguration next, LabNode contactNode)
     {
-        File.WriteAllText($"{_folder}/next.xml", PacemakerFiles.Cib(next).ToString());
-        return speaker.Enter(
+        File.WriteAllText($"{_folder}/next.xml", PacemakerFiles.CreateCib(next).ToString());
+        return contactNode.CommandToRunInside(
             $"cd {_folder}; crm_diff --no-version -o cib.xml -n next.xml > patch.xml || cibadmin --patch -x patch.xml; "
             + "mv next.xml cib.xml");
     }
@@ -64,10 +64,10 @@ internal sealed class PacemakerStack
         foreach (var node in up)
         {
             var log = _logs[node.Index];
-            var last = _lab.Truth.ReportOf(node);
+            var lastReport = _lab.Truth.ReportOf(node);
             var view = ViewOf(log, up);
             var current = (view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle);
-            var previous = (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle);
+            var previous = (lastReport.View?.Id, lastReport.View?.Nodes, lastReport.IsQuorate, lastReport.IsIdle);
             if (current == previous) continue;
             _lab.Truth.RecordReport(node, new NodeReport(view, log.IsQuorate, log.IsIdle));
             changed = true;
@@ -79,12 +79,12 @@ internal sealed class PacemakerStack
     /// <summary>Returns Corosync's membership as a view with the DC first, or null during an election.</summary>
     private View? ViewOf(PacemakerLog log, NodeSet up)
     {
-        var elected = (log.Members & up).Where(each => _logs[each.Index].IsCoordinator);
-        if (!log.HasJoined || elected.Count != 1) return null;
-        var coordinator = new Member(elected.Lowest, Incarnation: 0, Born: 0);
-        var others = (log.Members - elected).Select(it => new Member(it, Incarnation: 0, Born: 0));
+        var coordinators = (log.Members & up).Where(each => _logs[each.Index].IsCoordinator);
+        if (!log.HasJoined || coordinators.Count != 1) return null;
+        var coordinator = new Member(coordinators.Lowest, Incarnation: 0, Born: 0);
+        var others = (log.Members - coordinators).Select(node => new Member(node, Incarnation: 0, Born: 0));
         Member[] members = [coordinator, .. others];
         // Corosync's log gives no epoch here, so the set of members serves as the view's number.
-        return new View(new ViewId(log.Members.Bits, elected.Lowest), members, new ulong[_logs.Length]);
+        return new View(new ViewId(log.Members.Bits, coordinators.Lowest), members, new ulong[_logs.Length]);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RecordedRun
     /// <summary>
     /// The minimum idle time that counts as rest. A shorter one may be only a gap between two actions.
     /// </summary>
-    private static readonly TimeSpan ShortestRest = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinRestDuration = TimeSpan.FromSeconds(2);
 
     private readonly Scenario _scenario;
     private readonly LabCluster _lab;
@@ -26,17 +26,17 @@ internal sealed class RecordedRun
     private readonly Dictionary<string, double> _downSince = [];
 
     /// <summary>For the line of each step, how many verbs that step has carried out.</summary>
-    private readonly Dictionary<int, int> _runs = [];
+    private readonly Dictionary<int, int> _verbCounts = [];
 
-    private string? _unfinished;
+    private string? _unfinishedReason;
     private bool _isStopped;
 
     private RecordedRun(Scenario scenario, ulong seed, string folder, LabStack stack)
     {
         _scenario = scenario;
         _lab = new LabCluster(
-            scenario, folder, seed, step => _steps?.IsDone(step) ?? false, Report, stack, records: true);
-        var stage = new LabStage(_lab, OnDecided, why => _unfinished = why, () => _isStopped = true);
+            scenario, folder, seed, step => _steps?.IsDone(step) ?? false, OnLabEvent, stack, isRecording: true);
+        var stage = new LabStage(_lab, OnDecided, reason => _unfinishedReason = reason, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, new ClaimJudge(scenario));
     }
 
@@ -51,30 +51,33 @@ internal sealed class RecordedRun
         using (run._lab) run.Play();
         return new Recording(
             scenario.Text, seed, run._lab.Calls.Calls, run._fencings, run._refusals, run._outages, run._rests,
-            run._unfinished);
+            run._unfinishedReason);
     }
 
     private void Play()
     {
         _lab.Boot();
-        if (!RunUntil(() => _lab.Rest.Duration > ShortestRest)) return;
+        if (!RunUntil(() => _lab.Rest.Duration > MinRestDuration)) return;
         _lab.Loop.RestartClock();
         _steps.Begin();
-        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled))) NoteRest(line: 0, run: 0, verb: "");
+        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled)))
+            RecordRest(line: 0, run: 0, verb: "");
     }
 
     /// <summary>Runs the lab until the condition holds. Returns false if the run failed or reached its limit.</summary>
     private bool RunUntil(Func<bool> isDone)
     {
         _lab.Loop.Run(
-            () => isDone() || _unfinished is not null || _lab.Loop.Now > _scenario.Limit, _lab.Check, Observe);
-        if (!isDone()) _unfinished ??= "the run reached its 'limit' before the cluster was at rest after the last step";
-        return _unfinished is null;
+            () => isDone() || _unfinishedReason is not null || _lab.Loop.Now > _scenario.Limit, _lab.Check,
+            RecordOutages);
+        if (!isDone())
+            _unfinishedReason ??= "the run reached its 'limit' before the cluster was at rest after the last step";
+        return _unfinishedReason is null;
     }
 
-    private void Observe()
+    private void RecordOutages()
     {
-        _unfinished ??= _lab.Changes.Failure;
+        _unfinishedReason ??= _lab.Changes.Failure;
         foreach (var resource in _lab.Cluster.Resources)
         {
             var truth =
@@ -91,11 +94,11 @@ internal sealed class RecordedRun
     {
         if (decision.Verb.Kind.Role == VerbRole.Course) return;
         var line = decision.Step.Line;
-        _runs[line] = _runs.GetValueOrDefault(line) + 1;
-        if (_lab.Rest.Duration >= ShortestRest) NoteRest(line, _runs[line], decision.Verb.Kind.Name);
+        _verbCounts[line] = _verbCounts.GetValueOrDefault(line) + 1;
+        if (_lab.Rest.Duration >= MinRestDuration) RecordRest(line, _verbCounts[line], decision.Verb.Kind.Name);
     }
 
-    private void NoteRest(int line, int run, string verb)
+    private void RecordRest(int line, int run, string verb)
     {
         var at = Now;
         var clusterFile = LabClusterFile.Write(_lab.Deployed);
@@ -116,10 +119,10 @@ internal sealed class RecordedRun
         _rests.Add(new RecordedRest(at, line, run, verb, clusterFile, [.. placement], [.. views]));
     }
 
-    private void Report(NodeId? node, Happening what)
+    private void OnLabEvent(NodeId? node, Happening labEvent)
     {
         _lab.Calls.Check();
-        if (what is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
-        if (what.Kind == "no-effect") _refusals.Add(new(Now, what.Describe(_lab.Cluster)));
+        if (labEvent is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
+        if (labEvent.Kind == "no-effect") _refusals.Add(new(Now, labEvent.Describe(_lab.Cluster)));
     }
 }

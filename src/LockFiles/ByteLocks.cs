@@ -10,100 +10,105 @@ namespace Ocf.LockFiles;
 /// </summary>
 internal sealed class ByteLocks
 {
-    private readonly List<Piece> _chunks = [];
+    private readonly List<Piece> _heldRanges = [];
 
     // Serializes the splitting of locks, because several threads of one process may split the same one.
-    private readonly SemaphoreSlim _cutting = new(1);
+    private readonly SemaphoreSlim _splitLock = new(1);
 
     /// <summary>
     /// Returns the cluster lock name for a file's byte ranges. It differs from the name for flock, because the two
     /// kinds of lock are independent on Linux, and no file can have it, because it contains a slash.
     /// </summary>
-    public static string NameOf(LockInode inode) => $"{inode.Name}/bytes";
+    public static string GetLockName(LockInode inode) => $"{inode.Name}/bytes";
 
     /// <summary>Locks a range for its owner, or unlocks it if <paramref name="mode"/> is null.</summary>
     /// <returns>False if the call may not wait and another owner has a conflicting lock.</returns>
     public async Task<bool> SetAsync(
-        OpenLockFile file, LockRange range, LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
+        OpenLockFile file, LockRange range, LockMode? mode, bool mayWait, LockOptions options,
+        CancellationToken cancellation)
     {
         Piece? added = null;
-        if (mode is { } wanted)
+        if (mode is { } requestedMode)
         {
-            added = await AcquireAsync(file, range, wanted, mayWait, options, signal);
+            added = await AcquireAsync(file, range, requestedMode, mayWait, options, cancellation);
             if (added is null) return false;
         }
 
         try
         {
-            await _cutting.WaitAsync(signal);
+            await _splitLock.WaitAsync(cancellation);
             try
             {
-                foreach (var chunk in _chunks.FindAll(each => each.IsCutBy(range)))
-                    await CutAsync(chunk, range, options, signal);
-                if (added is not null) _chunks.Add(added);
+                foreach (var held in _heldRanges.FindAll(each => each.OverlapsWithSameOwner(range)))
+                    await SplitAsync(held, range, options, cancellation);
+                if (added is not null) _heldRanges.Add(added);
                 return true;
             }
             finally
             {
-                _cutting.Release();
+                _splitLock.Release();
             }
         }
         catch when (added is not null)
         {
             // Keep the new lock, because it may cover ranges that were already cut from old ones. Closing the file
             // releases it.
-            _chunks.Add(added);
+            _heldRanges.Add(added);
             throw;
         }
     }
 
-    /// <summary>Releases the locks for whose open file and owner <paramref name="isMeant"/> returns true.</summary>
-    public Task ReleaseAsync(Func<OpenLockFile, ulong, bool> isMeant) =>
-        Task.WhenAll(_chunks.FindAll(each => isMeant(each.File, each.Range.Holder)).Select(ReleaseAsync));
+    /// <summary>
+    /// Releases the locks for whose open file and owner <paramref name="shouldRelease"/> returns true.
+    /// </summary>
+    public Task ReleaseAsync(Func<OpenLockFile, ulong, bool> shouldRelease) =>
+        Task.WhenAll(_heldRanges.FindAll(each => shouldRelease(each.File, each.Range.Holder)).Select(ReleaseAsync));
 
-    private Task ReleaseAsync(Piece chunk)
+    private Task ReleaseAsync(Piece held)
     {
-        _chunks.Remove(chunk);
-        return chunk.File.ReleaseAsync(chunk.Hold);
+        _heldRanges.Remove(held);
+        return held.File.ReleaseAsync(held.Hold);
     }
 
     /// <summary>
-    /// Removes the range <paramref name="cut"/> from a held lock: acquires the parts before and after that range as new
-    /// locks, and then releases the old one.
+    /// Removes the range <paramref name="removedRange"/> from a held lock: acquires the parts before and after that
+    /// range as new locks, and then releases the old one.
     /// </summary>
-    private async Task CutAsync(Piece chunk, LockRange cut, LockOptions options, CancellationToken signal)
+    private async Task SplitAsync(
+        Piece held, LockRange removedRange, LockOptions options, CancellationToken cancellation)
     {
-        LockRange?[] rests =
+        LockRange?[] remainders =
         [
-            chunk.Range.First < cut.First ? chunk.Range with { Last = cut.First - 1 } : null,
-            chunk.Range.Last > cut.Last ? chunk.Range with { First = cut.Last + 1 } : null,
+            held.Range.First < removedRange.First ? held.Range with { Last = removedRange.First - 1 } : null,
+            held.Range.Last > removedRange.Last ? held.Range with { First = removedRange.Last + 1 } : null,
         ];
-        foreach (var range in rests.OfType<LockRange>())
+        foreach (var range in remainders.OfType<LockRange>())
         {
-            if (!_chunks.Contains(chunk) || chunk.Hold.Lost.IsCancellationRequested) break;
-            var rest = await AcquireAsync(chunk.File, range, chunk.Hold.Mode, mayWait: true, options, signal);
-            if (rest is null) continue;
+            if (!_heldRanges.Contains(held) || held.Hold.Lost.IsCancellationRequested) break;
+            var remainder = await AcquireAsync(held.File, range, held.Hold.Mode, mayWait: true, options, cancellation);
+            if (remainder is null) continue;
             // Another thread may have closed the file meanwhile.
-            if (_chunks.Contains(chunk)) _chunks.Add(rest);
-            else await ReleaseAsync(rest);
+            if (_heldRanges.Contains(held)) _heldRanges.Add(remainder);
+            else await ReleaseAsync(remainder);
         }
 
-        if (chunk.File.IsLost) throw new FuseError(Errno.InputOutput);
-        await ReleaseAsync(chunk);
+        if (held.File.IsLost) throw new FuseError(Errno.InputOutput);
+        await ReleaseAsync(held);
     }
 
     private static async Task<Piece?> AcquireAsync(
-        OpenLockFile file, LockRange range, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
+        OpenLockFile file, LockRange range, LockMode mode, bool mayWait, LockOptions options,
+        CancellationToken cancellation)
     {
         options = options with { Range = range, Owner = $"fcntl/{range.Holder:x}" };
-        var hold = await file.AcquireAsync(NameOf(file.Inode), mode, mayWait, options, signal);
+        var hold = await file.AcquireAsync(GetLockName(file.Inode), mode, mayWait, options, cancellation);
         return hold is null ? null : new Piece(file, range, hold);
     }
 
     /// <summary>One locked range, with the open file through which it was acquired.</summary>
     private sealed record Piece(OpenLockFile File, LockRange Range, LockHold Hold)
     {
-        public bool IsCutBy(LockRange other) =>
+        public bool OverlapsWithSameOwner(LockRange other) =>
             other.Holder == Range.Holder && other.First <= Range.Last && Range.First <= other.Last;
     }
 }

@@ -16,30 +16,30 @@ internal sealed class FuseRequest(byte[] bytes)
 
     public ulong Inode => BitConverter.ToUInt64(bytes, 16);
 
-    public uint User => BitConverter.ToUInt32(bytes, 24);
+    public uint UserId => BitConverter.ToUInt32(bytes, 24);
 
-    public uint Group => BitConverter.ToUInt32(bytes, 28);
+    public uint GroupId => BitConverter.ToUInt32(bytes, 28);
 
-    public uint Process => BitConverter.ToUInt32(bytes, 32);
+    public uint ProcessId => BitConverter.ToUInt32(bytes, 32);
 
     /// <summary>The file handle, for an operation on an open file.</summary>
-    public ulong Handle => Long(0);
+    public ulong Handle => ReadUInt64(0);
 
-    public uint Word(int at) => BitConverter.ToUInt32(bytes, HeaderLength + at);
+    public uint ReadUInt32(int offset) => BitConverter.ToUInt32(bytes, HeaderLength + offset);
 
-    public ulong Long(int at) => BitConverter.ToUInt64(bytes, HeaderLength + at);
+    public ulong ReadUInt64(int offset) => BitConverter.ToUInt64(bytes, HeaderLength + offset);
 
-    public ReadOnlySpan<byte> Rest(int at) => bytes.AsSpan(HeaderLength + at);
+    public ReadOnlySpan<byte> ReadRemaining(int offset) => bytes.AsSpan(HeaderLength + offset);
 
     /// <summary>Reads a NUL-terminated file name.</summary>
-    public string Name(int at)
+    public string ReadName(int offset)
     {
-        var remaining = Rest(at);
-        return TextOf(remaining[..remaining.IndexOf((byte)0)]);
+        var remaining = ReadRemaining(offset);
+        return DecodeName(remaining[..remaining.IndexOf((byte)0)]);
     }
 
     /// <summary>Decodes a file name, and rejects one that is not valid UTF-8.</summary>
-    private static string TextOf(ReadOnlySpan<byte> text) =>
+    private static string DecodeName(ReadOnlySpan<byte> text) =>
         System.Text.Unicode.Utf8.IsValid(text) ? Encoding.UTF8.GetString(text) : throw new FuseError(Errno.Invalid);
 }
 

@@ -14,62 +14,67 @@ internal sealed class FuseSession(FuseDevice device)
     private const int HeaderLength = 16;
 
     /// <summary><c>FUSE_NOTIFY_POLL</c>. A notification has the id 0, and its code in the error field.</summary>
-    private const int PollNotice = 1;
+    private const int NotifyPoll = 1;
 
-    private readonly TaskFactory _handlers = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
-    private readonly Dictionary<ulong, CancellationTokenSource> _open = [];
-    private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskFactory _serialTaskFactory = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly Dictionary<ulong, CancellationTokenSource> _pendingRequests = [];
+    private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Encodes 32-bit fields of a reply.</summary>
-    public static byte[] Words(params ReadOnlySpan<uint> fields) => MemoryMarshal.AsBytes(fields).ToArray();
+    public static byte[] EncodeUInt32s(params ReadOnlySpan<uint> fields) => MemoryMarshal.AsBytes(fields).ToArray();
 
     /// <summary>Encodes 64-bit fields of a reply.</summary>
-    public static byte[] Longs(params ReadOnlySpan<ulong> fields) => MemoryMarshal.AsBytes(fields).ToArray();
+    public static byte[] EncodeUInt64s(params ReadOnlySpan<ulong> fields) => MemoryMarshal.AsBytes(fields).ToArray();
 
     /// <summary>Serves requests until the file system is unmounted.</summary>
-    /// <param name="answer">Handles a request. Its token is cancelled when a signal interrupts the system call.</param>
-    public Task ServeAsync(Func<FuseRequest, CancellationToken, Task<byte[]>> answer)
+    /// <param name="handleRequest">
+    /// Handles a request. Its token is cancelled when a signal interrupts the system call.
+    /// </param>
+    public Task ServeAsync(Func<FuseRequest, CancellationToken, Task<byte[]>> handleRequest)
     {
         var readerThread = new Thread(ReadRequests) { IsBackground = true };
         readerThread.Start();
-        return _over.Task;
+        return _completion.Task;
 
         void ReadRequests()
         {
-            while (device.Read() is { } bytes) _handlers.StartNew(() => HandleAsync(new FuseRequest(bytes), answer));
-            _over.TrySetResult();
+            while (device.Read() is { } bytes)
+                _serialTaskFactory.StartNew(() => HandleAsync(new FuseRequest(bytes), handleRequest));
+            _completion.TrySetResult();
         }
     }
 
     /// <summary>Asks the kernel to poll a file again. May be called from any thread.</summary>
-    public void Wake(ulong poller) => Send(id: 0, PollNotice, Longs(poller));
+    public void Wake(ulong pollHandle) => Send(id: 0, NotifyPoll, EncodeUInt64s(pollHandle));
 
-    private async Task HandleAsync(FuseRequest request, Func<FuseRequest, CancellationToken, Task<byte[]>> answer)
+    private async Task HandleAsync(
+        FuseRequest request, Func<FuseRequest, CancellationToken, Task<byte[]>> handleRequest)
     {
         // The argument of an interrupt is the id of the request to cancel.
-        if (request.Operation == FuseOperation.Interrupt) _open.GetValueOrDefault(request.Long(0))?.Cancel();
+        if (request.Operation == FuseOperation.Interrupt)
+            _pendingRequests.GetValueOrDefault(request.ReadUInt64(0))?.Cancel();
         // The kernel expects no reply to these operations.
         if (request.Operation is FuseOperation.Interrupt or FuseOperation.Forget or FuseOperation.ForgetMany) return;
-        using var signal = new CancellationTokenSource();
-        _open[request.Id] = signal;
+        using var interruption = new CancellationTokenSource();
+        _pendingRequests[request.Id] = interruption;
         try
         {
-            Send(request.Id, error: 0, await answer(request, signal.Token));
+            Send(request.Id, error: 0, await handleRequest(request, interruption.Token));
         }
-        catch (Exception fault) when (NumberOf(fault, signal.IsCancellationRequested) is { } number)
+        catch (Exception fault) when (ToErrno(fault, interruption.IsCancellationRequested) is { } number)
         {
             Send(request.Id, -(int)number, content: []);
         }
         catch (Exception bug)
         {
-            _over.TrySetException(bug);
+            _completion.TrySetException(bug);
         }
 
-        _open.Remove(request.Id);
+        _pendingRequests.Remove(request.Id);
     }
 
     /// <summary>Maps an exception to an error number. Returns null for an unexpected one, which is a bug.</summary>
-    private static Errno? NumberOf(Exception fault, bool isInterrupted) => fault switch
+    private static Errno? ToErrno(Exception fault, bool isInterrupted) => fault switch
     {
         FuseError error => error.Number,
         OperationCanceledException when isInterrupted => Errno.Interrupted,
@@ -80,5 +85,6 @@ internal sealed class FuseSession(FuseDevice device)
     };
 
     private void Send(ulong id, int error, byte[] content) => device.Write(
-        [.. Words((uint)(HeaderLength + content.Length), unchecked((uint)error)), .. Longs(id), .. content]);
+        [.. EncodeUInt32s((uint)(HeaderLength + content.Length), unchecked((uint)error)), .. EncodeUInt64s(id),
+            .. content]);
 }

@@ -12,10 +12,10 @@ namespace Ocf.LockFiles;
 internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bool isDlmfs, TimeSpan timeout)
 {
     private const uint ProtocolMajor = 7, ProtocolMinor = 31;
-    private const uint ServesLocks = 1 << 1 | 1 << 10; // FUSE_POSIX_LOCKS, FUSE_FLOCK_LOCKS
+    private const uint InitFlags = 1 << 1 | 1 << 10; // FUSE_POSIX_LOCKS, FUSE_FLOCK_LOCKS
     private const uint PageSize = 4096;
-    private const uint Uncached = 1; // FOPEN_DIRECT_IO
-    private const uint AccessBits = 3; // O_ACCMODE
+    private const uint DirectIo = 1; // FOPEN_DIRECT_IO
+    private const uint AccessModeMask = 3; // O_ACCMODE
     private const uint ReadOnlyAccess = 0; // O_RDONLY
     private const uint NonBlocking = 0x800; // O_NONBLOCK
     private const uint FlockFlag = 1; // FUSE_LK_FLOCK
@@ -25,53 +25,58 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
 
     private readonly LockTree _tree = new(locks);
     private readonly Dictionary<ulong, OpenLockFile> _files = [];
-    private ulong _last;
+    private ulong _lastHandle;
 
     /// <summary>
     /// Handles a request and returns the body of its reply. The offsets are those of the structures in
     /// <c>linux/fuse.h</c>.
     /// </summary>
-    public async Task<byte[]> AnswerAsync(FuseRequest request, CancellationToken signal) => request.Operation switch
-    {
-        // fuse_init_out: the version, the maximum read-ahead, the flags, no background limits, and the largest write.
-        FuseOperation.Init => Words(ProtocolMajor, ProtocolMinor, 0, ServesLocks, 0, PageSize),
-        // fuse_statfs_out: all zero except for the block size and the maximum length of a name.
-        FuseOperation.Statistics => [.. new byte[40], .. Words(PageSize, LockLimits.Space), .. new byte[32]],
-        FuseOperation.Lookup => _tree.Lookup(request).Entry,
-        FuseOperation.GetAttributes => _tree[request].Status,
-        FuseOperation.SetAttributes => _tree.SetAttributes(request),
-        FuseOperation.MakeFile or FuseOperation.MakeFolder => await _tree.MakeAsync(request, signal),
-        FuseOperation.RemoveFile or FuseOperation.RemoveFolder => await _tree.RemoveAsync(request),
-        FuseOperation.ReadFolder => _tree.List(request),
-        FuseOperation.Open => await OpenAsync(request, signal),
-        FuseOperation.Read => FileOf(request).Read(offset: request.Long(8), length: request.Word(16)),
-        FuseOperation.Write => await FileOf(request).WriteAsync(offset: request.Long(8), [.. request.Rest(40)], signal),
-        FuseOperation.Poll => _files[request.Handle].Poll(poller: request.Long(8)),
-        FuseOperation.GetLock => await FindConflictAsync(request, signal),
-        FuseOperation.SetLock or FuseOperation.SetLockWaiting => await LockAsync(request, signal),
-        FuseOperation.Flush => await FlushAsync(_files[request.Handle], owner: request.Long(16)),
-        FuseOperation.Release => await CloseAsync(request.Handle),
-        _ => throw new FuseError(Errno.NotImplemented),
-    };
+    public async Task<byte[]> HandleAsync(FuseRequest request, CancellationToken cancellation) =>
+        request.Operation switch
+        {
+            // fuse_init_out: the version, the maximum read-ahead, the flags, no background limits, and the largest
+            // write.
+            FuseOperation.Init => EncodeUInt32s(ProtocolMajor, ProtocolMinor, 0, InitFlags, 0, PageSize),
+            // fuse_statfs_out: all zero except for the block size and the maximum length of a name.
+            FuseOperation.Statistics =>
+                [.. new byte[40], .. EncodeUInt32s(PageSize, LockLimits.Space), .. new byte[32]],
+            FuseOperation.Lookup => _tree.Lookup(request).EntryReply,
+            FuseOperation.GetAttributes => _tree[request].AttributesReply,
+            FuseOperation.SetAttributes => _tree.SetAttributes(request),
+            FuseOperation.MakeFile or FuseOperation.MakeFolder => await _tree.CreateAsync(request, cancellation),
+            FuseOperation.RemoveFile or FuseOperation.RemoveFolder => await _tree.RemoveAsync(request),
+            FuseOperation.ReadFolder => _tree.List(request),
+            FuseOperation.Open => await OpenAsync(request, cancellation),
+            FuseOperation.Read =>
+                GetOpenFile(request).Read(offset: request.ReadUInt64(8), length: request.ReadUInt32(16)),
+            FuseOperation.Write => await GetOpenFile(request)
+                .WriteAsync(offset: request.ReadUInt64(8), [.. request.ReadRemaining(40)], cancellation),
+            FuseOperation.Poll => _files[request.Handle].Poll(pollHandle: request.ReadUInt64(8)),
+            FuseOperation.GetLock => await FindConflictAsync(request, cancellation),
+            FuseOperation.SetLock or FuseOperation.SetLockWaiting => await LockAsync(request, cancellation),
+            FuseOperation.Flush => await FlushAsync(_files[request.Handle], owner: request.ReadUInt64(16)),
+            FuseOperation.Release => await CloseAsync(request.Handle),
+            _ => throw new FuseError(Errno.NotImplemented),
+        };
 
-    private async Task<byte[]> OpenAsync(FuseRequest request, CancellationToken signal)
+    private async Task<byte[]> OpenAsync(FuseRequest request, CancellationToken cancellation)
     {
-        var handle = ++_last;
-        var flags = request.Word(0);
+        var handle = ++_lastHandle;
+        var flags = request.ReadUInt32(0);
         var file = new OpenLockFile(_tree[request], _tree, session, timeout);
         _files[handle] = file;
-        await _tree.CountOpensAsync(file.Inode, change: 1);
+        await _tree.AdjustOpenCountAsync(file.Inode, change: 1);
         try
         {
             if (isDlmfs)
             {
-                var mode = (flags & AccessBits) == ReadOnlyAccess ? LockMode.ProtectedRead : LockMode.Exclusive;
+                var mode = (flags & AccessModeMask) == ReadOnlyAccess ? LockMode.ProtectedRead : LockMode.Exclusive;
                 var mayWait = (flags & NonBlocking) == 0;
-                var isLocked = await file.LockWholeAsync(mode, mayWait, OptionsOf(request), signal);
+                var isLocked = await file.LockWholeAsync(mode, mayWait, CreateLockOptions(request), cancellation);
                 if (!isLocked) throw new FuseError(Errno.TextBusy);
             }
 
-            return [.. Longs(handle), .. Words(Uncached, 0)];
+            return [.. EncodeUInt64s(handle), .. EncodeUInt32s(DirectIo, 0)];
         }
         catch
         {
@@ -80,34 +85,36 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
         }
     }
 
-    private async Task<byte[]> LockAsync(FuseRequest request, CancellationToken signal)
+    private async Task<byte[]> LockAsync(FuseRequest request, CancellationToken cancellation)
     {
-        var file = FileOf(request);
+        var file = GetOpenFile(request);
         var mayWait = request.Operation == FuseOperation.SetLockWaiting;
-        var (range, mode, isFlock) = LockOf(request);
-        var isDone = isFlock
-            ? await file.LockWholeAsync(mode, mayWait, OptionsOf(request), signal)
-            : await file.Inode.Bytes.SetAsync(file, range, mode, mayWait, OptionsOf(request), signal);
-        return isDone ? [] : throw new FuseError(Errno.TryAgain);
+        var (range, mode, isFlock) = ParseLockRequest(request);
+        var succeeded = isFlock
+            ? await file.LockWholeAsync(mode, mayWait, CreateLockOptions(request), cancellation)
+            : await file.Inode.RangeLocks
+                .SetAsync(file, range, mode, mayWait, CreateLockOptions(request), cancellation);
+        return succeeded ? [] : throw new FuseError(Errno.TryAgain);
     }
 
     /// <summary>
     /// Answers F_GETLK. The reply has no process id, because the holder's id could mean another process on this node.
     /// </summary>
-    private async Task<byte[]> FindConflictAsync(FuseRequest request, CancellationToken signal)
+    private async Task<byte[]> FindConflictAsync(FuseRequest request, CancellationToken cancellation)
     {
-        var inode = FileOf(request).Inode;
-        var (range, mode, _) = LockOf(request);
-        var filter = new LockFilter(Name: ByteLocks.NameOf(inode), Space: inode.Parent?.Name, Range: range);
-        var overlapping = (await locks.FindAsync(filter, signal)).Entries;
-        var found = overlapping
+        var inode = GetOpenFile(request).Inode;
+        var (range, mode, _) = ParseLockRequest(request);
+        var filter = new LockFilter(Name: ByteLocks.GetLockName(inode), Space: inode.Parent?.Name, Range: range);
+        var overlapping = (await locks.FindAsync(filter, cancellation)).Entries;
+        var conflict = overlapping
             .Where(each => each.Mode?.Allows(mode ?? LockMode.Null) == false)
             .MinBy(each => each.Range?.First);
 
         // No conflict is reported as F_UNLCK, and any mode other than a read lock as F_WRLCK.
-        var reportedMode = found?.Mode is null or LockMode.ProtectedRead ? found?.Mode : LockMode.Exclusive;
+        var reportedMode = conflict?.Mode is null or LockMode.ProtectedRead ? conflict?.Mode : LockMode.Exclusive;
         var type = Array.IndexOf(Modes, reportedMode);
-        return [.. Longs(found?.Range?.First ?? 0, found?.Range?.Last ?? long.MaxValue), .. Words((uint)type, 0)];
+        return [.. EncodeUInt64s(conflict?.Range?.First ?? 0, conflict?.Range?.Last ?? long.MaxValue),
+            .. EncodeUInt32s((uint)type, 0)];
     }
 
     /// <summary>
@@ -117,7 +124,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     private static async Task<byte[]> FlushAsync(OpenLockFile file, ulong owner)
     {
         var isLost = file.IsLost;
-        await file.Inode.Bytes.ReleaseAsync((_, holder) => holder == owner);
+        await file.Inode.RangeLocks.ReleaseAsync((_, holder) => holder == owner);
         return isLost ? throw new FuseError(Errno.InputOutput) : [];
     }
 
@@ -128,26 +135,27 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     {
         var file = _files[handle];
         _files.Remove(handle);
-        await Task.WhenAll(file.CloseAsync(), _tree.CountOpensAsync(file.Inode, change: -1));
+        await Task.WhenAll(file.CloseAsync(), _tree.AdjustOpenCountAsync(file.Inode, change: -1));
         return [];
     }
 
     /// <summary>Returns the request's open file. Fails with <c>EIO</c> if one of its locks was lost.</summary>
-    private OpenLockFile FileOf(FuseRequest request) =>
+    private OpenLockFile GetOpenFile(FuseRequest request) =>
         _files[request.Handle] is { IsLost: false } file ? file : throw new FuseError(Errno.InputOutput);
 
     /// <summary>
     /// Parses <c>fuse_lk_in</c>. The kernel scrambles owner ids with a random key for each mount, so owners on
     /// different nodes get different ids.
     /// </summary>
-    private static (LockRange Range, LockMode? Mode, bool IsFlock) LockOf(FuseRequest request)
+    private static (LockRange Range, LockMode? Mode, bool IsFlock) ParseLockRequest(FuseRequest request)
     {
-        var range = new LockRange(request.Long(16), request.Long(24), Holder: request.Long(8));
-        var lockType = request.Word(32);
+        var range = new LockRange(request.ReadUInt64(16), request.ReadUInt64(24), Holder: request.ReadUInt64(8));
+        var lockType = request.ReadUInt32(32);
         if (lockType >= Modes.Length) throw new FuseError(Errno.Invalid);
-        var isFlock = (request.Word(40) & FlockFlag) != 0;
+        var isFlock = (request.ReadUInt32(40) & FlockFlag) != 0;
         return (range, Modes[lockType], isFlock);
     }
 
-    private static LockOptions OptionsOf(FuseRequest request) => new() { Program = $"process {request.Process}" };
+    private static LockOptions CreateLockOptions(FuseRequest request) =>
+        new() { Program = $"process {request.ProcessId}" };
 }

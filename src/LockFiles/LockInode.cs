@@ -6,9 +6,9 @@ namespace Ocf.LockFiles;
 /// <summary>A file, which stands for a lock, or a folder, which stands for a lockspace.</summary>
 internal sealed class LockInode(ulong number, string name, LockInode? parent, uint mode)
 {
-    public const uint TypeBits = 0xf000; // S_IFMT
-    public const uint Folder = 0x4000; // S_IFDIR
-    public const uint File = 0x8000; // S_IFREG
+    public const uint TypeMask = 0xf000; // S_IFMT
+    public const uint FolderType = 0x4000; // S_IFDIR
+    public const uint FileType = 0x8000; // S_IFREG
 
     public ulong Number => number;
 
@@ -27,22 +27,23 @@ internal sealed class LockInode(ulong number, string name, LockInode? parent, ui
     public Dictionary<string, LockInode> Children { get; } = [];
 
     /// <summary>How many times the file, or a file in the folder, is open or being opened.</summary>
-    public int Opens { get; set; }
+    public int OpenCount { get; set; }
 
     /// <summary>The open lockspace, for a folder below the root.</summary>
     public Lockspace? Space { get; set; }
 
     /// <summary>A lock in mode Null, which keeps the value alive while the file is closed.</summary>
-    public LockHold? Keeper { get; set; }
+    public LockHold? ValueKeeperLock { get; set; }
 
-    public ByteLocks Bytes { get; } = new();
+    public ByteLocks RangeLocks { get; } = new();
 
     /// <summary>The encoded <c>fuse_attr_out</c>. Its validity is zero, so the kernel does not cache it.</summary>
-    public byte[] Status => [.. Longs(0, 0), .. Attributes];
+    public byte[] AttributesReply => [.. EncodeUInt64s(0, 0), .. Attributes];
 
     /// <summary>The encoded <c>fuse_entry_out</c>. Its validity is zero, so the kernel does not cache it.</summary>
-    public byte[] Entry => [.. Longs(number, 0, 0, 0, 0), .. Attributes];
+    public byte[] EntryReply => [.. EncodeUInt64s(number, 0, 0, 0, 0), .. Attributes];
 
     /// <summary>The encoded <c>fuse_attr</c>, with a size and times of zero, and a link count of one.</summary>
-    private byte[] Attributes => [.. Longs(number, 0, 0, 0, 0, 0), .. Words(0, 0, 0, Mode, 1, User, Group, 0, 0, 0)];
+    private byte[] Attributes =>
+        [.. EncodeUInt64s(number, 0, 0, 0, 0, 0), .. EncodeUInt32s(0, 0, 0, Mode, 1, User, Group, 0, 0, 0)];
 }

@@ -11,78 +11,79 @@ namespace Ocf.LockFiles;
 /// </summary>
 internal sealed class LockTree(ClusterLocks locks)
 {
-    private const ulong Root = 1;
-    private const uint RootMode = LockInode.Folder | 0b111_101_101; // rwxr-xr-x
+    private const ulong RootNumber = 1;
+    private const uint RootMode = LockInode.FolderType | 0b111_101_101; // rwxr-xr-x
 
     private readonly Dictionary<ulong, LockInode> _inodes =
-        new() { [Root] = new LockInode(Root, name: "", parent: null, RootMode) };
-    private ulong _last = Root;
+        new() { [RootNumber] = new LockInode(RootNumber, name: "", parent: null, RootMode) };
+    private ulong _lastInodeNumber = RootNumber;
 
     public LockInode this[FuseRequest request] =>
         _inodes.GetValueOrDefault(request.Inode) ?? throw new FuseError(Errno.NoEntry);
 
     public LockInode Lookup(FuseRequest request) =>
-        this[request].Children.GetValueOrDefault(request.Name(0)) ?? throw new FuseError(Errno.NoEntry);
+        this[request].Children.GetValueOrDefault(request.ReadName(0)) ?? throw new FuseError(Errno.NoEntry);
 
     /// <summary>Returns the lockspace of a folder, reopening it if the connection to the node was lost.</summary>
-    public async Task<LockScope> SpaceOfAsync(LockInode? folder, CancellationToken signal)
+    public async Task<LockScope> GetLockspaceAsync(LockInode? folder, CancellationToken cancellation)
     {
         if (folder?.Parent is null) return locks;
         if (folder.Space is { Lost.IsCancellationRequested: false } open) return open;
-        var space = await locks.TryOpenSpaceAsync(folder.Name, cancellation: signal)
-            ?? await locks.OpenSpaceAsync(folder.Name, cancellation: signal);
+        var space = await locks.TryOpenSpaceAsync(folder.Name, cancellation: cancellation)
+            ?? await locks.OpenSpaceAsync(folder.Name, cancellation: cancellation);
         // Another request may have opened the lockspace during the awaits above.
-        if (folder.Space is not { Lost.IsCancellationRequested: false } faster)
+        if (folder.Space is not { Lost.IsCancellationRequested: false } alreadyOpen)
         {
             folder.Space = space;
             return space;
         }
 
         await space.DisposeAsync();
-        return faster;
+        return alreadyOpen;
     }
 
-    public async Task<byte[]> MakeAsync(FuseRequest request, CancellationToken signal)
+    public async Task<byte[]> CreateAsync(FuseRequest request, CancellationToken cancellation)
     {
         var parent = this[request];
         var isFolder = request.Operation == FuseOperation.MakeFolder;
-        var mode = request.Word(0) | (isFolder ? LockInode.Folder : 0);
+        var mode = request.ReadUInt32(0) | (isFolder ? LockInode.FolderType : 0);
         // The name follows fuse_mkdir_in, of 8 bytes, or fuse_mknod_in, of 16.
-        var name = request.Name(isFolder ? 8 : 16);
+        var name = request.ReadName(isFolder ? 8 : 16);
         // Lockspaces do not nest, and only regular files can stand for locks.
-        var isPermitted = isFolder ? parent.Number == Root : (mode & LockInode.TypeBits) == LockInode.File;
+        var isPermitted = isFolder ? parent.Number == RootNumber : (mode & LockInode.TypeMask) == LockInode.FileType;
         if (!isPermitted) throw new FuseError(Errno.NotPermitted);
         if (name.StartsWith('$') || name.Any(char.IsControl)) throw new FuseError(Errno.Invalid);
         if (Encoding.UTF8.GetByteCount(name) > LockLimits.Space) throw new FuseError(Errno.NameTooLong);
         if (_inodes.Count >= LockLimits.OnNode) throw new FuseError(Errno.NoSpace);
-        _last++;
-        var inode = new LockInode(_last, name, parent, mode) { User = request.User, Group = request.Group };
-        if (isFolder) await SpaceOfAsync(inode, signal);
+        _lastInodeNumber++;
+        var inode =
+            new LockInode(_lastInodeNumber, name, parent, mode) { User = request.UserId, Group = request.GroupId };
+        if (isFolder) await GetLockspaceAsync(inode, cancellation);
         parent.Children[name] = inode;
         _inodes[inode.Number] = inode;
-        return inode.Entry;
+        return inode.EntryReply;
     }
 
     public async Task<byte[]> RemoveAsync(FuseRequest request)
     {
         var inode = Lookup(request);
         if (inode.Children.Count > 0) throw new FuseError(Errno.NotEmpty);
-        if (inode is { Space: not null, Opens: > 0 }) throw new FuseError(Errno.Busy);
+        if (inode is { Space: not null, OpenCount: > 0 }) throw new FuseError(Errno.Busy);
         this[request].Children.Remove(inode.Name);
         // Frees the inode now, unless it is still open.
-        await CountOpensAsync(inode, change: 0);
+        await AdjustOpenCountAsync(inode, change: 0);
         return [];
     }
 
     /// <summary>Adjusts the open counts, and frees an inode that has been removed and is no longer open.</summary>
-    public async Task CountOpensAsync(LockInode inode, int change)
+    public async Task AdjustOpenCountAsync(LockInode inode, int change)
     {
-        for (var each = inode; each is not null; each = each.Parent) each.Opens += change;
-        if (inode.Opens > 0) return;
+        for (var each = inode; each is not null; each = each.Parent) each.OpenCount += change;
+        if (inode.OpenCount > 0) return;
         var isStillListed = inode.Parent?.Children.GetValueOrDefault(inode.Name) == inode;
         if (isStillListed) return;
         _inodes.Remove(inode.Number);
-        var held = (IAsyncDisposable?)inode.Space ?? inode.Keeper;
+        var held = (IAsyncDisposable?)inode.Space ?? inode.ValueKeeperLock;
         if (held is not null) await held.DisposeAsync();
     }
 
@@ -94,12 +95,12 @@ internal sealed class LockTree(ClusterLocks locks)
         const uint modeIsValid = 1, userIsValid = 2, groupIsValid = 4;
         const int modeOffset = 68, userOffset = 76, groupOffset = 80;
         var inode = this[request];
-        var given = request.Word(0);
-        if ((given & modeIsValid) != 0)
-            inode.Mode = (inode.Mode & LockInode.TypeBits) | (request.Word(modeOffset) & ~LockInode.TypeBits);
-        if ((given & userIsValid) != 0) inode.User = request.Word(userOffset);
-        if ((given & groupIsValid) != 0) inode.Group = request.Word(groupOffset);
-        return inode.Status;
+        var validFields = request.ReadUInt32(0);
+        if ((validFields & modeIsValid) != 0)
+            inode.Mode = (inode.Mode & LockInode.TypeMask) | (request.ReadUInt32(modeOffset) & ~LockInode.TypeMask);
+        if ((validFields & userIsValid) != 0) inode.User = request.ReadUInt32(userOffset);
+        if ((validFields & groupIsValid) != 0) inode.Group = request.ReadUInt32(groupOffset);
+        return inode.AttributesReply;
     }
 
     /// <summary>
@@ -108,20 +109,21 @@ internal sealed class LockTree(ClusterLocks locks)
     /// </summary>
     public byte[] List(FuseRequest request)
     {
-        var after = request.Long(8);
-        var room = request.Word(16);
-        var all = new List<byte>();
+        var after = request.ReadUInt64(8);
+        var maxBytes = request.ReadUInt32(16);
+        var reply = new List<byte>();
         var children = this[request].Children.Values.Where(each => each.Number > after);
         foreach (var child in children.OrderBy(each => each.Number))
         {
             var name = Encoding.UTF8.GetBytes(child.Name);
             var type = child.Mode >> 12; // The file type bits of the mode are the entry's DT_ value.
             var padding = new byte[-name.Length & 7]; // Entries are aligned to 8 bytes.
-            byte[] one = [.. Longs(child.Number, child.Number), .. Words((uint)name.Length, type), .. name, .. padding];
-            if (all.Count + one.Length > room) break;
-            all.AddRange(one);
+            byte[] entry = [.. EncodeUInt64s(child.Number, child.Number), .. EncodeUInt32s((uint)name.Length, type),
+                .. name, .. padding];
+            if (reply.Count + entry.Length > maxBytes) break;
+            reply.AddRange(entry);
         }
 
-        return [.. all];
+        return [.. reply];
     }
 }

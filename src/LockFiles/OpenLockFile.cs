@@ -14,10 +14,10 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     private readonly HashSet<LockHold> _holds = [];
 
     // The whole-file lock, acquired by flock or by the open itself.
-    private LockHold? _whole;
+    private LockHold? _wholeFileLock;
 
     // The kernel's handle from the last poll, or zero if the file was never polled.
-    private ulong _poller;
+    private ulong _pollHandle;
 
     public LockInode Inode => inode;
 
@@ -26,18 +26,18 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
 
     /// <summary>Acquires a cluster lock. Returns null if the call may not wait, and others have the lock.</summary>
     public async Task<LockHold?> AcquireAsync(
-        string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
+        string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken cancellation)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(signal);
-        if (!mayWait) end.CancelAfter(timeout);
-        var space = await tree.SpaceOfAsync(inode.Parent, end.Token);
-        options = options with { OnBlocking = (_, _) => Wake() };
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        if (!mayWait) deadline.CancelAfter(timeout);
+        var space = await tree.GetLockspaceAsync(inode.Parent, deadline.Token);
+        options = options with { OnBlocking = (_, _) => WakePoller() };
         var hold = mayWait
-            ? await space.AcquireAsync(name, mode, options, end.Token)
-            : await space.TryAcquireAsync(name, mode, wait: default, options, end.Token);
+            ? await space.AcquireAsync(name, mode, options, deadline.Token)
+            : await space.TryAcquireAsync(name, mode, wait: default, options, deadline.Token);
         if (hold is null) return null;
         _holds.Add(hold);
-        hold.Lost.Register(Wake);
+        hold.Lost.Register(WakePoller);
         return hold;
     }
 
@@ -54,65 +54,66 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     /// releases the old lock first.
     /// </summary>
     /// <returns>False if the call may not wait, and others have the lock.</returns>
-    public async Task<bool> LockWholeAsync(LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
+    public async Task<bool> LockWholeAsync(
+        LockMode? mode, bool mayWait, LockOptions options, CancellationToken cancellation)
     {
-        if (_whole?.Mode == mode) return true;
-        var previous = Interlocked.Exchange(ref _whole, null);
+        if (_wholeFileLock?.Mode == mode) return true;
+        var previous = Interlocked.Exchange(ref _wholeFileLock, null);
         await ReleaseAsync(previous);
-        if (mode is not { } wanted) return true;
-        var hold = await AcquireAsync(inode.Name, wanted, mayWait, options, signal);
+        if (mode is not { } requestedMode) return true;
+        var hold = await AcquireAsync(inode.Name, requestedMode, mayWait, options, cancellation);
         if (hold is null) return false;
 
         // Another thread may have locked the file meanwhile.
-        var replaced = Interlocked.Exchange(ref _whole, hold);
+        var replaced = Interlocked.Exchange(ref _wholeFileLock, hold);
         await ReleaseAsync(replaced);
         return true;
     }
 
     public Task CloseAsync() =>
-        Task.WhenAll(ReleaseAsync(_whole), inode.Bytes.ReleaseAsync((file, _) => file == this));
+        Task.WhenAll(ReleaseAsync(_wholeFileLock), inode.RangeLocks.ReleaseAsync((file, _) => file == this));
 
     /// <summary>
     /// Reads the file's content, which is the value of its lock. The file is empty unless the lock is held.
     /// </summary>
     public byte[] Read(ulong offset, uint length)
     {
-        if (_whole is { IsValueStale: true }) throw new FuseError(Errno.Stale);
-        var value = _whole?.ValueBytes.ToArray() ?? [];
+        if (_wholeFileLock is { IsValueStale: true }) throw new FuseError(Errno.Stale);
+        var value = _wholeFileLock?.ValueBytes.ToArray() ?? [];
         return offset >= (ulong)value.Length ? [] : [.. value.Skip((int)offset).Take((int)length)];
     }
 
     /// <summary>Writes into the lock's value, and truncates the value after the written bytes.</summary>
-    public async Task<byte[]> WriteAsync(ulong offset, byte[] bytes, CancellationToken signal)
+    public async Task<byte[]> WriteAsync(ulong offset, byte[] bytes, CancellationToken cancellation)
     {
-        if (_whole is not { Mode: LockMode.Exclusive } hold) throw new FuseError(Errno.NoLocks);
+        if (_wholeFileLock is not { Mode: LockMode.Exclusive } hold) throw new FuseError(Errno.NoLocks);
         if (offset + (ulong)bytes.Length > LockLimits.Value) throw new FuseError(Errno.NoSpace);
-        var before = hold.ValueBytes.ToArray();
-        Array.Resize(ref before, (int)offset);
+        var prefix = hold.ValueBytes.ToArray();
+        Array.Resize(ref prefix, (int)offset);
         // A lock's value lasts only while somebody holds the lock, so hold it in mode Null beyond the file's closing.
-        if (inode.Keeper is not { Lost.IsCancellationRequested: false })
+        if (inode.ValueKeeperLock is not { Lost.IsCancellationRequested: false })
         {
-            var space = await tree.SpaceOfAsync(inode.Parent, signal);
-            inode.Keeper = await space.AcquireAsync(
-                inode.Name, LockMode.Null, new LockOptions { Flags = LockFlags.Expedite }, signal);
+            var space = await tree.GetLockspaceAsync(inode.Parent, cancellation);
+            inode.ValueKeeperLock = await space.AcquireAsync(
+                inode.Name, LockMode.Null, new LockOptions { Flags = LockFlags.Expedite }, cancellation);
         }
 
-        await hold.LeaveValueAsync(LockMode.Exclusive, [.. before, .. bytes], signal).WaitAsync(signal);
-        return Words((uint)bytes.Length, 0);
+        await hold.LeaveValueAsync(LockMode.Exclusive, [.. prefix, .. bytes], cancellation).WaitAsync(cancellation);
+        return EncodeUInt32s((uint)bytes.Length, 0);
     }
 
     /// <summary>The file counts as readable once one of its locks keeps another process waiting.</summary>
-    public byte[] Poll(ulong poller)
+    public byte[] Poll(ulong pollHandle)
     {
-        Interlocked.Exchange(ref _poller, poller);
-        if (IsLost) return Words(PollError, 0);
+        Interlocked.Exchange(ref _pollHandle, pollHandle);
+        if (IsLost) return EncodeUInt32s(PollError, 0);
         var isBlockingOthers = _holds.Any(hold => hold.Wanted.IsCancellationRequested);
-        return Words(isBlockingOthers ? PollIn : 0, 0);
+        return EncodeUInt32s(isBlockingOthers ? PollIn : 0, 0);
     }
 
-    private void Wake()
+    private void WakePoller()
     {
-        var poller = Interlocked.Read(ref _poller);
-        if (poller != 0) session.Wake(poller);
+        var pollHandle = Interlocked.Read(ref _pollHandle);
+        if (pollHandle != 0) session.Wake(pollHandle);
     }
 }

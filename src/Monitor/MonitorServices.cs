@@ -9,7 +9,8 @@ namespace Ocf.Monitor;
 /// </summary>
 internal static class MonitorServices
 {
-    public static void Add(ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> work, TextWriter log)
+    public static void Add(
+        ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> backgroundTasks, TextWriter log)
     {
         var cluster = new Cluster(new ClusterOptions
         {
@@ -17,18 +18,19 @@ internal static class MonitorServices
         });
         var stateDirectory = parsed.GetValue(MonitorOptions.StateDirectory);
         var observer = new ClusterObserver(cluster, stateDirectory, log);
-        work.Add(observer.RunAsync);
-        work.Add(observer.JudgeAsync);
+        backgroundTasks.Add(observer.RunAsync);
+        backgroundTasks.Add(observer.WatchVerdictsAsync);
         HealthRoutes.Map(routes, observer);
         routes.Map("/status", new StatusRoute(observer).ServeAsync);
         routes.Map("/events", new EventsRoute(observer, TimeProvider.System).ServeAsync, RouteKind.Stream);
-        new LivePage(observer, TimeProvider.System).AddTo(routes, work);
-        var subagent = Subagent.From(parsed, observer, log);
-        if (subagent is not null) work.Add(subagent.RunAsync);
+        new LivePage(observer, TimeProvider.System).AddTo(routes, backgroundTasks);
+        var subagent = Subagent.CreateIfConfigured(parsed, observer, log);
+        if (subagent is not null) backgroundTasks.Add(subagent.RunAsync);
         var alerts = new AlertDelivery(
             observer, stateDirectory, parsed.GetValue(MonitorOptions.Socket), TimeProvider.System, log);
-        work.Add(new AlertSession(cluster, alerts, log).RunAsync);
-        var own = MonitorMetrics.Of(observer, () => new(subagent?.IsConnected, alerts.IsDelivering, alerts.Counts));
-        routes.Map("/metrics", new MetricsRoute(observer, own, TimeProvider.System).HandleAsync);
+        backgroundTasks.Add(new AlertSession(cluster, alerts, log).RunAsync);
+        var monitorMetrics =
+            MonitorMetrics.Create(observer, () => new(subagent?.IsConnected, alerts.IsDelivering, alerts.Counts));
+        routes.Map("/metrics", new MetricsRoute(observer, monitorMetrics, TimeProvider.System).HandleAsync);
     }
 }

@@ -34,23 +34,24 @@ internal static class Program
         }
     }
 
-    private static async Task RunAsync(ParseResult parsed, CancellationToken signalled)
+    private static async Task RunAsync(ParseResult parsed, CancellationToken shutdown)
     {
-        var settings = HttpSettings.From(parsed);
+        var settings = HttpSettings.FromCommandLine(parsed);
         var routes = new Routes();
         // The first task only waits, which keeps the process running until it is signalled.
-        List<Func<CancellationToken, Task>> work = [stop => Task.Delay(Timeout.Infinite, stop)];
-        MonitorServices.Add(parsed, routes, work, Console.Error);
-        if (!await ListenerArguments.WaitForAddressAsync(settings.Listen, Console.Error, signalled)) return;
+        List<Func<CancellationToken, Task>> backgroundLoops = [stop => Task.Delay(Timeout.Infinite, stop)];
+        MonitorServices.Add(parsed, routes, backgroundLoops, Console.Error);
+        if (!await ListenerArguments.WaitForAddressAsync(settings.Listen, Console.Error, shutdown)) return;
         await using var server = await HttpServer.StartAsync(settings, routes, Console.Error);
         Console.WriteLine($"listening on {server.Address}");
         try
         {
             // The first exception cancels the other tasks, because a monitor that has lost one must not look healthy.
-            var together = new ParallelOptions { MaxDegreeOfParallelism = work.Count, CancellationToken = signalled };
-            await Parallel.ForEachAsync(work, together, async (run, stop) => await run(stop));
+            var parallelOptions =
+                new ParallelOptions { MaxDegreeOfParallelism = backgroundLoops.Count, CancellationToken = shutdown };
+            await Parallel.ForEachAsync(backgroundLoops, parallelOptions, async (run, stop) => await run(stop));
         }
-        catch (OperationCanceledException) when (signalled.IsCancellationRequested)
+        catch (OperationCanceledException) when (shutdown.IsCancellationRequested)
         {
             // SIGTERM and SIGINT are the normal end.
         }

@@ -9,39 +9,39 @@ internal sealed class AttributeReader
     public Dictionary<object, CibElement> Origins { get; } = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Records the element that an object was read from, and returns the object.</summary>
-    public T From<T>(CibElement element, T read) where T : class
+    public T RecordOrigin<T>(CibElement element, T value) where T : class
     {
-        Origins[read] = element;
-        return read;
+        Origins[value] = element;
+        return value;
     }
 
     /// <summary>Reads the child elements with these names, such as <c>meta_attributes</c>, as blocks.</summary>
-    public IReadOnlyList<AttributeBlock> Blocks(CibElement? parent, params ReadOnlySpan<string> names) =>
-        parent is null ? [] : [.. parent.Children(names).Select(Block)];
+    public IReadOnlyList<AttributeBlock> ReadBlocks(CibElement? parent, params ReadOnlySpan<string> names) =>
+        parent is null ? [] : [.. parent.Children(names).Select(ReadBlock)];
 
     /// <summary>
     /// Reads blocks of cluster options. <c>cib-bootstrap-options</c>, which Pacemaker's tools write, comes before the
     /// others.
     /// </summary>
-    public IReadOnlyList<AttributeBlock> Options(IEnumerable<CibElement> blocks) =>
-        [.. blocks.Select(Block).OrderBy(block => block.Id != "cib-bootstrap-options")];
+    public IReadOnlyList<AttributeBlock> ReadOptionBlocks(IEnumerable<CibElement> blocks) =>
+        [.. blocks.Select(ReadBlock).OrderBy(block => block.Id != "cib-bootstrap-options")];
 
-    public Rule Rule(CibElement element) => new(
+    public Rule ReadRule(CibElement element) => new(
         element.Id,
         element.Word("boolean-op", "and", "or") == "or",
-        Score(element),
+        ReadScore(element),
         element["score-attribute"],
-        Role(element, "role"),
+        ReadRole(element, "role"),
         [
             .. element.Children("expression", "date_expression", "rsc_expression", "op_expression", "rule")
-                .Select(Condition),
+                .Select(ReadCondition),
         ]);
 
-    public static int Score(CibElement element) => element.Value("score", CibValue.Score) ?? 0;
+    public static int ReadScore(CibElement element) => element.Value("score", CibValue.ParseScore) ?? 0;
 
-    public static Role Role(CibElement element, string name)
+    public static Role ReadRole(CibElement element, string name)
     {
-        var role = element.Value(name, CibValue.RoleOf) ?? default;
+        var role = element.Value(name, CibValue.ParseRole) ?? default;
         // In a cluster file only a monitor can have this role.
         if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.IgnoreAttributes(name);
         return role;
@@ -49,56 +49,56 @@ internal sealed class AttributeReader
 
     /// <summary>Returns the <c>nvpair</c> elements of a block that have a value, in order.</summary>
     public static List<CibElement> PairsOf(CibElement set) =>
-        [.. set.Content.Where(each => each.Name == "nvpair" && Pair(each).Value is not null)];
+        [.. set.Content.Where(each => each.Name == "nvpair" && ReadPair(each).Value is not null)];
 
     /// <summary>
     /// Returns the name and value of an <c>nvpair</c>. One that refers to another pair may give that pair's value its
     /// own name.
     /// </summary>
-    public static (string Name, string? Value) Pair(CibElement pair)
+    public static (string Name, string? Value) ReadPair(CibElement pair)
     {
         var name = pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name");
         var value = pair.MarkRead()["value"];
         return (name, value);
     }
 
-    private AttributeBlock Block(CibElement element) => From(element, new AttributeBlock(
+    private AttributeBlock ReadBlock(CibElement element) => RecordOrigin(element, new AttributeBlock(
         element.Id,
-        Score(element),
-        element.Child("rule") is { } rule ? Rule(rule) : null,
-        [.. PairsOf(element).Select(Pair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
+        ReadScore(element),
+        element.Child("rule") is { } rule ? ReadRule(rule) : null,
+        [.. PairsOf(element).Select(ReadPair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
-    private Condition Condition(CibElement element) => element.IgnoreAttributes("id").Name switch
+    private Condition ReadCondition(CibElement element) => element.IgnoreAttributes("id").Name switch
     {
         "expression" => new AttributeCondition(
             element.Text("attribute"), element.Text("operation"), element["value"], element.Text("type"),
             element.Text("value-source")),
-        "date_expression" => Date(element),
+        "date_expression" => ReadDateCondition(element),
         "rsc_expression" => new AgentCondition(element["class"], element["provider"], element["type"]),
         "op_expression" => new OperationCondition(
             element.Text("name"), element["interval"] is { } interval ? Written.Milliseconds(interval) : null),
-        _ => new NestedCondition(Rule(element)),
+        _ => new NestedCondition(ReadRule(element)),
     };
 
-    private static DateCondition Date(CibElement element)
+    private static DateCondition ReadDateCondition(CibElement element)
     {
         var start = element.Value("start", Durations.Date);
         var end = element.Value("end", Durations.Date);
         if (element.Child("duration") is { } duration && start is { } since)
             end = Durations.Add(since, duration.IgnoreAttributes("id"));
-        var specification = element.Child("date_spec") is { } parts
-            ? Specification(parts.IgnoreAttributes("id"))
+        var specification = element.Child("date_spec") is { } dateSpec
+            ? ReadDateSpecification(dateSpec.IgnoreAttributes("id"))
             : null;
         return new DateCondition(
             element.Word("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
             start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);
     }
 
-    private static DateSpecification Specification(CibElement parts)
+    private static DateSpecification ReadDateSpecification(CibElement dateSpec)
     {
         var ranges = new List<KeyValuePair<string, (int, int)>>();
         foreach (var name in Durations.DateParts)
-            if (parts.Value(name, Range) is { } range)
+            if (dateSpec.Value(name, ParseRange) is { } range)
                 ranges.Add(KeyValuePair.Create(name, range));
         return new DateSpecification(ranges);
     }
@@ -106,14 +106,14 @@ internal sealed class AttributeReader
     /// <summary>
     /// Parses a number or a range such as <c>9-17</c>, of which either end may be omitted. Returns null if invalid.
     /// </summary>
-    private static (int, int)? Range(string text)
+    private static (int, int)? ParseRange(string text)
     {
         var ends = text.Split('-');
         if (text == "" || ends.Length > 2) return null;
-        var lowerBound = ends[0] == "" ? 0 : CibValue.Count(ends[0]);
-        if (lowerBound is not { } least) return null;
-        var upperBound = ends[^1] == "" ? int.MaxValue : CibValue.Count(ends[^1]);
-        if (upperBound is not { } most) return null;
-        return (least, most);
+        var lowerBound = ends[0] == "" ? 0 : CibValue.ParseCount(ends[0]);
+        if (lowerBound is not { } min) return null;
+        var upperBound = ends[^1] == "" ? int.MaxValue : CibValue.ParseCount(ends[^1]);
+        if (upperBound is not { } max) return null;
+        return (min, max);
     }
 }

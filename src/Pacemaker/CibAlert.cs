@@ -11,19 +11,20 @@ internal sealed record CibAlert(
     IReadOnlyList<string> Attributes,
     IReadOnlyList<CibAlertSettings> Recipients)
 {
-    public static CibAlert Read(CibElement alert, AttributeReader sets)
+    public static CibAlert Read(CibElement alert, AttributeReader attributeReader)
     {
         var selection = alert.Child("select");
         var attributes = selection?.Child(ElementOf(AlertKind.Attributes))?.Children("attribute") ?? [];
         return new CibAlert(
-            SettingsOf(alert, "path"),
+            ReadSettings(alert, "path"),
             [.. Enum.GetValues<AlertKind>().Where(kind => selection?.Child(ElementOf(kind)) is not null)],
             [.. attributes.Select(each => each.IgnoreAttributes("id").Text("name"))],
-            [.. alert.Children("recipient").Select(each => SettingsOf(each, "value"))]);
+            [.. alert.Children("recipient").Select(each => ReadSettings(each, "value"))]);
 
-        CibAlertSettings SettingsOf(CibElement element, string key) => new(
-            element.IgnoreAttributes("id", "description"), element.Text(key), sets.Blocks(element, "meta_attributes"),
-            sets.Blocks(element, "instance_attributes"));
+        CibAlertSettings ReadSettings(CibElement element, string key) => new(
+            element.IgnoreAttributes("id", "description"), element.Text(key),
+            attributeReader.ReadBlocks(element, "meta_attributes"),
+            attributeReader.ReadBlocks(element, "instance_attributes"));
     }
 
     /// <summary>Returns the name of the element that selects a kind of event, such as <c>select_nodes</c>.</summary>

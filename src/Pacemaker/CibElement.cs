@@ -12,8 +12,8 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
 {
     private List<CibElement>? _children;
     // What remains of the lrm_resource children, which Add converts and discards.
-    private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _digested;
-    private CibElement? _referred;
+    private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _parsedHistory;
+    private CibElement? _referenceTarget;
 
     public string Name => kind;
 
@@ -26,20 +26,20 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     public bool IsRead { get; private set; }
 
     /// <summary>The element that this element's <c>id-ref</c> refers to, or this element if there is none.</summary>
-    public CibElement Target => _referred ?? this;
+    public CibElement Target => _referenceTarget ?? this;
 
     /// <summary>The child elements. This property does not mark them as read.</summary>
     public IReadOnlyList<CibElement> Content => (IReadOnlyList<CibElement>?)_children ?? [];
 
     public IEnumerable<CibElement> Subtree => Content.SelectMany(child => child.Subtree).Prepend(this);
 
-    public IEnumerable<CibAttribute> Unread => attributes.Where(each => each.Use != CibUse.Read);
+    public IEnumerable<CibAttribute> UnreadAttributes => attributes.Where(each => each.Use != CibUse.Read);
 
     /// <summary>The records parsed from the <c>lrm_resource</c> children. See <see cref="Add"/>.</summary>
-    public IReadOnlyList<ResourceRecord> Records => _digested?.Records ?? [];
+    public IReadOnlyList<ResourceRecord> Records => _parsedHistory?.Records ?? [];
 
     /// <summary>Returns the value of an attribute and marks it as read. Returns null if it is missing.</summary>
-    public string? this[string name] => Mark(name, CibUse.Read);
+    public string? this[string name] => MarkAttribute(name, CibUse.Read);
 
     /// <summary>
     /// Adds a child. An <c>lrm_resource</c> is converted to a record at once, and the element is discarded. A cluster
@@ -55,20 +55,20 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
             return;
         }
 
-        _digested ??= ([], []);
-        var (records, remarks) = _digested.Value;
-        records.Add(StatusReader.Resource(child));
-        child.Report(remarks);
+        _parsedHistory ??= ([], []);
+        var (records, remarks) = _parsedHistory.Value;
+        records.Add(StatusReader.ReadResource(child));
+        child.ReportUnread(remarks);
     }
 
     /// <summary>
     /// Resolves the <c>id-ref</c> to the first of the given elements that has the same element name. If there is none,
     /// the <c>id-ref</c> stays unread.
     /// </summary>
-    public void ReferTo(IEnumerable<CibElement> named)
+    public void ResolveReference(IEnumerable<CibElement> candidates)
     {
-        _referred = named.FirstOrDefault(each => each.Name == Name);
-        if (_referred is not null) IgnoreAttributes("id").Mark("id-ref", CibUse.Read);
+        _referenceTarget = candidates.FirstOrDefault(each => each.Name == Name);
+        if (_referenceTarget is not null) IgnoreAttributes("id").MarkAttribute("id-ref", CibUse.Read);
     }
 
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
@@ -77,16 +77,16 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     public ReadOnlySpan<char> AttributeSpan(string name) => this[name];
 
     /// <summary>Parses an integer. Returns zero if the text is not a number.</summary>
-    public static long NumberIn(ReadOnlySpan<char> text) =>
+    public static long ParseNumber(ReadOnlySpan<char> text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    public long Number(string name) => NumberIn(AttributeSpan(name));
+    public long Number(string name) => ParseNumber(AttributeSpan(name));
 
     /// <summary>Parses an attribute. Returns null if it is missing or invalid.</summary>
     public T? Value<T>(string name, Func<string, T?> parse) where T : struct
     {
         var value = this[name] is { } text ? parse(text) : null;
-        if (value is null) Mark(name, CibUse.Invalid);
+        if (value is null) MarkAttribute(name, CibUse.Invalid);
         return value;
     }
 
@@ -96,7 +96,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     public string? Word(string name, params string[] words)
     {
         var word = Array.Find(words, each => each.Equals(this[name], StringComparison.OrdinalIgnoreCase));
-        if (word is null) Mark(name, CibUse.Invalid);
+        if (word is null) MarkAttribute(name, CibUse.Invalid);
         return word;
     }
 
@@ -138,22 +138,22 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     /// <summary>Returns the value of an attribute without marking it as read.</summary>
     public string? Peek(string name) => Array.Find(attributes, each => each.Name == name).Value;
 
-    public XmlException Fault(string message) => new($"{message}.", null, Line, 1);
+    public XmlException CreateException(string message) => new($"{message}.", null, Line, 1);
 
     /// <summary>Adds a remark for each attribute and child in this subtree that no reader has looked at.</summary>
-    public void Report(List<CibRemark> remarks)
+    public void ReportUnread(List<CibRemark> remarks)
     {
         foreach (var attribute in attributes)
             if (attribute.Use == CibUse.None)
                 remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
-        if (_digested is { } digested) remarks.AddRange(digested.Remarks);
+        if (_parsedHistory is { } history) remarks.AddRange(history.Remarks);
         foreach (var child in Content)
-            if (child.IsRead) child.Report(remarks);
+            if (child.IsRead) child.ReportUnread(remarks);
             else remarks.Add(new CibRemark(child.Line, child.Name));
     }
 
     /// <summary>Records how an attribute was used, and returns its value. Returns null if it is missing.</summary>
-    private string? Mark(string name, CibUse use)
+    private string? MarkAttribute(string name, CibUse use)
     {
         foreach (ref var attribute in attributes.AsSpan())
         {

@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class CibParser
 {
-    public const string NotUtf8 = "has a character that is not UTF-8; save the file as UTF-8";
+    public const string NotUtf8Message = "has a character that is not UTF-8; save the file as UTF-8";
 
     private const int MaxDepth = 64;
     private const int MaxElements = 1_000_000;
@@ -16,11 +16,11 @@ internal sealed class CibParser
     /// <summary>
     /// Interns attribute values. A large cluster has half a million attributes, but few distinct values.
     /// </summary>
-    private readonly HashSet<string> _values = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _internedValues = new(StringComparer.Ordinal);
 
     /// <summary>The elements whose end tag has not been read yet, innermost on top.</summary>
-    private readonly Stack<CibElement> _open = new();
-    private int _count;
+    private readonly Stack<CibElement> _openElements = new();
+    private int _elementCount;
 
     /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
     public static CibElement Parse(string text)
@@ -34,7 +34,7 @@ internal sealed class CibParser
         using var reader = XmlReader.Create(new StringReader(text), settings);
         if (new CibParser().Read(reader) is not { Name: "cib" } root)
             throw new XmlException("this is no CIB: its root must be <cib>");
-        Resolve(root);
+        ResolveReferences(root);
         return root;
     }
 
@@ -48,7 +48,7 @@ internal sealed class CibParser
     /// <summary>Builds the tree and returns its root, which is the last element to be closed.</summary>
     private CibElement? Read(XmlReader reader)
     {
-        CibElement? ended = null;
+        CibElement? lastClosed = null;
         while (reader.Read())
         {
             // A text node or an empty element is both a start and an end.
@@ -56,13 +56,13 @@ internal sealed class CibParser
             var isEnd = reader.NodeType == XmlNodeType.Element
                 ? reader.IsEmptyElement
                 : isStart || reader.NodeType == XmlNodeType.EndElement;
-            if (isStart) _open.Push(ReadStart(reader));
+            if (isStart) _openElements.Push(ReadStart(reader));
             if (!isEnd) continue;
-            ended = _open.Pop();
-            ended.Parent?.Add(ended);
+            lastClosed = _openElements.Pop();
+            lastClosed.Parent?.Add(lastClosed);
         }
 
-        return ended;
+        return lastClosed;
     }
 
     /// <summary>
@@ -71,26 +71,26 @@ internal sealed class CibParser
     /// </summary>
     private CibElement ReadStart(XmlReader reader)
     {
-        var place = (IXmlLineInfo)reader;
+        var lineInfo = (IXmlLineInfo)reader;
         var attributes = new CibAttribute[reader.AttributeCount];
         var name = reader.Name == "" ? "text" : reader.Name;
-        var parent = _open.Count > 0 ? _open.Peek() : null;
-        var element = new CibElement(name, place.LineNumber, parent, attributes);
-        _count++;
-        CheckLimits(element, _open.Count, _count);
+        var parent = _openElements.Count > 0 ? _openElements.Peek() : null;
+        var element = new CibElement(name, lineInfo.LineNumber, parent, attributes);
+        _elementCount++;
+        CheckLimits(element, _openElements.Count, _elementCount);
         for (var i = 0; reader.MoveToNextAttribute(); i++)
         {
-            if (IsMisdecoded(reader.Name, reader.Value) && _open.Any(each => each.Name == "configuration"))
-                throw element.Fault($"'{reader.Name}' {NotUtf8}");
-            if (!_values.TryGetValue(reader.Value, out var value))
+            if (IsMisdecoded(reader.Name, reader.Value) && _openElements.Any(each => each.Name == "configuration"))
+                throw element.CreateException($"'{reader.Name}' {NotUtf8Message}");
+            if (!_internedValues.TryGetValue(reader.Value, out var value))
             {
                 value = reader.Value;
-                _values.Add(value);
+                _internedValues.Add(value);
             }
 
             // Namespace declarations count as read, so that they are not reported as unsupported.
             var use = reader.Name.StartsWith("xmlns", StringComparison.Ordinal) ? CibUse.Read : CibUse.None;
-            attributes[i] = new CibAttribute(reader.Name, value, place.LineNumber, use);
+            attributes[i] = new CibAttribute(reader.Name, value, lineInfo.LineNumber, use);
         }
 
         return element;
@@ -100,29 +100,29 @@ internal sealed class CibParser
     /// Resolves all <c>id-ref</c> attributes. References can form a cycle or multiply a rule, so the limits also apply
     /// to the expanded tree.
     /// </summary>
-    private static void Resolve(CibElement root)
+    private static void ResolveReferences(CibElement root)
     {
         var references = root.Subtree.Where(each => each.Peek("id-ref") is not null).ToList();
         if (references.Count == 0) return;
         var byId = root.Subtree.Except(references).ToLookup(each => each.Peek("id"));
-        foreach (var each in references) each.ReferTo(byId[each.Peek("id-ref")]);
+        foreach (var each in references) each.ResolveReference(byId[each.Peek("id-ref")]);
         var count = 0;
-        Expand(root, depth: 0);
+        CheckExpandedTree(root, depth: 0);
 
-        void Expand(CibElement element, int depth)
+        void CheckExpandedTree(CibElement element, int depth)
         {
             count++;
             CheckLimits(element, depth, count);
-            foreach (var child in element.Target.Content) Expand(child, depth + 1);
+            foreach (var child in element.Target.Content) CheckExpandedTree(child, depth + 1);
         }
     }
 
     private static void CheckLimits(CibElement element, int depth, int count)
     {
         if (depth >= MaxDepth)
-            throw element.Fault($"elements may be nested {MaxDepth} deep, also through id-ref; flatten them");
+            throw element.CreateException($"elements may be nested {MaxDepth} deep, also through id-ref; flatten them");
         if (count > MaxElements)
-            throw element.Fault(
+            throw element.CreateException(
                 $"a CIB may have {MaxElements} elements with each id-ref expanded; remove its <status>, or references");
     }
 }

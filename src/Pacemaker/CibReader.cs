@@ -16,18 +16,18 @@ public static class CibReader
     /// <c>execution-date</c>, or the current time if it has none.
     /// </remarks>
     /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
-    public static Cib Read(string text, long now) => Read(text, now, checksStructure: false);
+    public static Cib Read(string text, long now) => Read(text, now, validateStructure: false);
 
-    /// <param name="checksStructure">
+    /// <param name="validateStructure">
     /// Whether to validate with <see cref="CibStructure"/>, as a user's file needs.
     /// </param>
-    internal static Cib Read(string text, long now, bool checksStructure)
+    internal static Cib Read(string text, long now, bool validateStructure)
     {
         var (input, tree) = ReadTree(text, now);
-        if (checksStructure) CibStructure.Check(tree.Root, input);
+        if (validateStructure) CibStructure.Check(tree.Root, input);
         input = input with { Options = PacemakerVersions.ForScheduler(input.Options, tree.Root) };
-        var remarks = PacemakerVersions.Unsupported(tree.Root).ToList();
-        tree.Root.Report(remarks);
+        var remarks = PacemakerVersions.FindUnsupportedOptions(tree.Root).ToList();
+        tree.Root.ReportUnread(remarks);
         return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]);
     }
 
@@ -40,14 +40,15 @@ public static class CibReader
             "update-origin", "update-client", "update-user", "remote-tls-port", "remote-clear-port", "ccm_transition",
             "generated", "num_peers", "cib_feature_revision", "ignore_dtd",
             "origin", "debug_source");
-        var recorded = root["execution-date"];
-        if (now == 0) now = long.TryParse(recorded, CultureInfo.InvariantCulture, out var date) ? date : Today();
+        var executionDate = root["execution-date"];
+        if (now == 0) now =
+            long.TryParse(executionDate, CultureInfo.InvariantCulture, out var date) ? date : CurrentUnixSeconds();
         var configuration = root.Child("configuration");
-        var sets = new AttributeReader();
-        var resources = new ResourceReader(sets, configuration, PacemakerVersions.IsAtLeast3(root));
+        var attributeReader = new AttributeReader();
+        var resources = new ResourceReader(attributeReader, configuration, PacemakerVersions.IsAtLeast3(root));
         var definitions = resources.Read();
-        var constraints = new ConstraintReader(sets, configuration, definitions);
-        var status = new StatusReader(sets, root.Child("status"));
+        var constraints = new ConstraintReader(attributeReader, configuration, definitions);
+        var status = new StatusReader(attributeReader, root.Child("status"));
         var input = new SchedulerInput
         {
             IsOfPacemaker = true,
@@ -55,10 +56,11 @@ public static class CibReader
             HasQuorum = root["have-quorum"] is not ("0" or "false"),
             HadQuorum = root["no-quorum-panic"] is "1" or "true",
             Coordinator = root["dc-uuid"],
-            Options = sets.Options(configuration?.Child("crm_config")?.Children("cluster_property_set") ?? []),
-            ResourceDefaults = sets.Blocks(configuration?.Child("rsc_defaults"), "meta_attributes"),
-            OperationDefaults = sets.Blocks(configuration?.Child("op_defaults"), "meta_attributes"),
-            Nodes = Nodes(sets, configuration),
+            Options = attributeReader.ReadOptionBlocks(
+                configuration?.Child("crm_config")?.Children("cluster_property_set") ?? []),
+            ResourceDefaults = attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"),
+            OperationDefaults = attributeReader.ReadBlocks(configuration?.Child("op_defaults"), "meta_attributes"),
+            Nodes = ReadNodes(attributeReader, configuration),
             Resources = definitions,
             Locations = constraints.Locations,
             Orders = constraints.Orders,
@@ -67,36 +69,37 @@ public static class CibReader
             Tags = [.. constraints.Tags, .. resources.Templates],
             Tickets = status.Tickets,
             Status = status.Nodes,
-            Digest = ParameterDigest.Of,
+            Digest = ParameterDigest.Compute,
         };
-        var alerts = configuration?.Child("alerts")?.Children("alert").Select(each => CibAlert.Read(each, sets));
-        return (input, new CibTree(root, sets.Origins, Levels(configuration), [.. alerts ?? []]));
+        var alerts =
+            configuration?.Child("alerts")?.Children("alert").Select(each => CibAlert.Read(each, attributeReader));
+        return (input, new CibTree(root, attributeReader.Origins, ReadFencingLevels(configuration), [.. alerts ?? []]));
     }
 
-    private static List<CibFencingLevel> Levels(CibElement? configuration) =>
+    private static List<CibFencingLevel> ReadFencingLevels(CibElement? configuration) =>
     [
         .. from level in configuration?.Child("fencing-topology")?.Children("fencing-level") ?? []
            select new CibFencingLevel(
                level.IgnoreAttributes("id"),
-               level.Value("index", CibValue.Count) ?? 0,
+               level.Value("index", CibValue.ParseCount) ?? 0,
                level["target"],
                level["target-pattern"],
                (level["target-attribute"], level["target-value"]),
                level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];
 
-    private static long Today() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+    private static long CurrentUnixSeconds() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
-    private static List<NodeDefinition> Nodes(AttributeReader sets, CibElement? configuration) =>
+    private static List<NodeDefinition> ReadNodes(AttributeReader attributeReader, CibElement? configuration) =>
     [
         .. from node in configuration?.Child("nodes")?.Children("node") ?? []
            let name = node.IgnoreAttributes("description").Text("uname", node.Id)
            let kind = node.Word("type", "member", "normal", "remote") == "remote" ? NodeKind.Remote : NodeKind.Member
-           select sets.From(node, new NodeDefinition(node.Id, name, kind)
+           select attributeReader.RecordOrigin(node, new NodeDefinition(node.Id, name, kind)
            {
-               Score = AttributeReader.Score(node),
-               Attributes = sets.Blocks(node, "instance_attributes"),
-               Utilization = sets.Blocks(node, "utilization"),
+               Score = AttributeReader.ReadScore(node),
+               Attributes = attributeReader.ReadBlocks(node, "instance_attributes"),
+               Utilization = attributeReader.ReadBlocks(node, "utilization"),
            }),
     ];
 }

@@ -21,42 +21,42 @@ internal static partial class CibValue
         ("[:upper:]", "A-Z"), ("[:xdigit:]", "0-9a-fA-F"), ("[:space:]", @"\s"), ("[:punct:]", @"\p{P}"),
     ];
 
-    public static bool? Flag(string text)
+    public static bool? ParseBoolean(string text)
     {
         if (Written.IsTrue(text)) return true;
         if (text.ToLowerInvariant() is "false" or "off" or "no" or "n" or "0") return false;
         return null;
     }
 
-    public static int? Score(string text)
+    public static int? ParseScore(string text)
     {
         var normalized = text.Trim().ToUpperInvariant();
-        return ScoreForm().IsMatch(normalized) ? Written.Score(normalized) : null;
+        return ScorePattern().IsMatch(normalized) ? Written.Score(normalized) : null;
     }
 
-    public static int? Count(string text) =>
+    public static int? ParseCount(string text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= 0 ? number : null;
 
-    public static TimeSpan? Time(string text)
+    public static TimeSpan? ParseDuration(string text)
     {
         var trimmed = text.Trim();
-        if (!TimeForm().IsMatch(trimmed)) return null;
+        if (!DurationPattern().IsMatch(trimmed)) return null;
         var ms = Written.Milliseconds(trimmed);
         return ms <= TimeText.Max.TotalMilliseconds ? TimeSpan.FromMilliseconds(ms) : null;
     }
 
     /// <summary>Parses a duration that must be greater than zero.</summary>
-    public static TimeSpan? Timeout(string text) => Time(text) is { Ticks: > 0 } time ? time : null;
+    public static TimeSpan? ParseTimeout(string text) => ParseDuration(text) is { Ticks: > 0 } time ? time : null;
 
     /// <summary>Parses the name of an enum member, ignoring case. A number is not accepted.</summary>
-    public static T? Choice<T>(string text) where T : struct, Enum =>
+    public static T? ParseEnum<T>(string text) where T : struct, Enum =>
         text.All(char.IsAsciiLetter) && Enum.TryParse<T>(text, ignoreCase: true, out var value) ? value : null;
 
-    public static Role? RoleOf(string text) => text.ToLowerInvariant() switch
+    public static Role? ParseRole(string text) => text.ToLowerInvariant() switch
     {
         "master" => Role.Promoted,
         "slave" => Role.Unpromoted,
-        _ => Choice<Role>(text),
+        _ => ParseEnum<Role>(text),
     };
 
     /// <summary>
@@ -73,15 +73,15 @@ internal static partial class CibValue
         }
         catch (Exception fault) when (fault is ArgumentException or RegexMatchTimeoutException)
         {
-            throw element.Fault($"the pattern '{pattern}' is invalid or too slow; simplify it");
+            throw element.CreateException($"the pattern '{pattern}' is invalid or too slow; simplify it");
         }
     }
 
     /// <summary>Matches <c>INFINITY</c> or a decimal number, with an optional sign.</summary>
     [GeneratedRegex(@"^[+-]?(INFINITY|[0-9]{1,18}(\.[0-9]*)?)$")]
-    private static partial Regex ScoreForm();
+    private static partial Regex ScorePattern();
 
     /// <summary>Matches a number with an optional unit, or an ISO 8601 duration such as <c>PT5M</c>.</summary>
     [GeneratedRegex("^([0-9]{1,12} *(?i:[mu]?s|[mu]?sec|m|min|h|hr)?|P(T?[0-9]{1,9}[WDHMS]){1,6})$")]
-    private static partial Regex TimeForm();
+    private static partial Regex DurationPattern();
 }

@@ -8,69 +8,78 @@ namespace Ocf.Pacemaker;
 /// <summary>Writes a <see cref="ClusterDescription"/> as a CIB, which Pacemaker's tools and ours read.</summary>
 public sealed class CibWriter
 {
-    private readonly HashSet<string> _usedIds = [];
-    private int _ids;
+    private readonly HashSet<string> _reservedIds = [];
+    private int _lastIdNumber;
 
     private CibWriter()
     {
     }
 
     /// <summary>Returns a CIB with the nodes, resources, constraints and status of the input.</summary>
-    public static string Write(SchedulerInput input) => new CibWriter().Cib(input).ToString();
+    public static string Write(SchedulerInput input) => new CibWriter().BuildCib(input).ToString();
 
     /// <summary>
     /// Returns a CIB for a cluster's configuration, including its fence devices. A CIB has no addresses, votes or
     /// timing.
     /// </summary>
     public static string Write(ClusterConfiguration cluster) =>
-        Tree(cluster, ExportedCluster.Of(cluster, ClusterDescription.Of(cluster), bundles: [])).ToString();
+        BuildTree(cluster, ExportedCluster.Build(cluster, ClusterDescription.Of(cluster), bundles: [])).ToString();
 
     /// <summary>Builds the XML tree of the input, and adds the cluster's fencing levels and alerts.</summary>
-    internal static XElement Tree(ClusterConfiguration cluster, SchedulerInput input)
+    internal static XElement BuildTree(ClusterConfiguration cluster, SchedulerInput input)
     {
         var writer = new CibWriter();
-        writer._usedIds.UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(IdsIn)));
-        var levels = cluster.Topology.GroupBy(level => level.Target).SelectMany(same => same.Select((level, i) =>
-            writer.Element(
-                "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
-                ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
+        writer._reservedIds
+            .UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(CollectIds)));
+        var levels =
+            cluster.Topology.GroupBy(level => level.Target).SelectMany(levelsOfNode => levelsOfNode.Select((level, i) =>
+                writer.CreateElement(
+                    "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
+                    ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
         var topology = cluster.Topology.Count == 0 ? null : new XElement("fencing-topology", levels);
-        var alerts = cluster.Alerts.Count == 0 ? null : new XElement("alerts", cluster.Alerts.Select(writer.AlertOf));
-        var defaults = writer.Block("meta_attributes", input.ResourceDefaults);
-        return writer.Cib(input, topology, alerts, defaults is null ? null : new XElement("rsc_defaults", defaults));
+        var alerts =
+            cluster.Alerts.Count == 0 ? null : new XElement("alerts", cluster.Alerts.Select(writer.BuildAlert));
+        var defaults = writer.BuildAttributeSet("meta_attributes", input.ResourceDefaults);
+        return writer.BuildCib(
+            input, topology, alerts, defaults is null ? null : new XElement("rsc_defaults", defaults));
 
-        static IEnumerable<string> IdsIn(ResourceDefinition each) => each.Children.SelectMany(IdsIn).Append(each.Id);
+        static IEnumerable<string> CollectIds(ResourceDefinition each) =>
+            each.Children.SelectMany(CollectIds).Append(each.Id);
     }
 
     /// <summary>Builds the root element, and appends <paramref name="sections"/> to its configuration.</summary>
-    private XElement Cib(SchedulerInput input, params XElement?[] sections)
+    private XElement BuildCib(SchedulerInput input, params XElement?[] sections)
     {
-        var options = new XElement("crm_config", Block("cluster_property_set", input.Options));
-        var nodes = new XElement("nodes", input.Nodes.Select(node => Element(
-            "node", ("id", node.Id), ("uname", node.Name), Block("instance_attributes", node.Attributes),
-            Block("utilization", node.Utilization), node.Kind == NodeKind.Remote ? ("type", "remote") : null)));
-        var resources = new XElement("resources", input.Resources.Select(Resource));
-        var configuration = new XElement("configuration", options, nodes, resources, Constraints(input), sections);
+        var options = new XElement("crm_config", BuildAttributeSet("cluster_property_set", input.Options));
+        var nodes = new XElement("nodes", input.Nodes.Select(node => CreateElement(
+            "node", ("id", node.Id), ("uname", node.Name), BuildAttributeSet("instance_attributes", node.Attributes),
+            BuildAttributeSet("utilization", node.Utilization),
+            node.Kind == NodeKind.Remote ? ("type", "remote") : null)));
+        var resources = new XElement("resources", input.Resources.Select(BuildResource));
+        var configuration = new XElement("configuration", options, nodes, resources, BuildConstraints(input), sections);
 
         var ticketStates = input.Tickets.Select(each =>
-            Element("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby)));
+            CreateElement("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby)));
         var tickets = input.Tickets.Count == 0 ? null : new XElement("tickets", ticketStates);
-        var status = new XElement("status", input.Status.Select(Node), tickets);
+        var status = new XElement("status", input.Status.Select(BuildNodeState), tickets);
 
         // The empty id removes the generated one.
-        return Element(
+        return CreateElement(
             "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
             ("have-quorum", input.HasQuorum), configuration, status);
     }
 
-    private XElement AlertOf(Alert alert) => Element(
-        "alert", ("id", alert.Id), ("path", alert.Path), OptionsOf(alert.Options),
+    private XElement BuildAlert(Alert alert) => CreateElement(
+        "alert", ("id", alert.Id), ("path", alert.Path), BuildAlertOptions(alert.Options),
         new XElement("select", alert.Kinds.Select(kind => new XElement(
             CibAlert.ElementOf(kind),
-            kind == AlertKind.Attributes ? alert.Attributes.Select(it => Element("attribute", ("name", it))) : null))),
-        alert.Recipients.Select(it => Element("recipient", new XAttribute("value", it.Value), OptionsOf(it.Options))));
+            kind == AlertKind.Attributes
+                ? alert.Attributes.Select(item => CreateElement("attribute", ("name", item)))
+                : null))),
+        alert.Recipients.Select(
+            item => CreateElement("recipient", new XAttribute("value", item.Value), BuildAlertOptions(item.Options))));
 
-    private XElement?[] OptionsOf(AlertOptions options)
+    private XElement?[] BuildAlertOptions(AlertOptions options)
     {
         KeyValuePair<string, string>[] meta =
         [
@@ -79,84 +88,87 @@ public sealed class CibWriter
         ];
         return
         [
-            Block("meta_attributes", [new(Id: "", Score: 0, Rule: null, meta)]),
-            Block("instance_attributes", [new(Id: "", Score: 0, Rule: null, options.Parameters)]),
+            BuildAttributeSet("meta_attributes", [new(Id: "", Score: 0, Rule: null, meta)]),
+            BuildAttributeSet("instance_attributes", [new(Id: "", Score: 0, Rule: null, options.Parameters)]),
         ];
     }
 
-    private XElement Resource(ResourceDefinition resource)
+    private XElement BuildResource(ResourceDefinition resource)
     {
-        var operations = resource.Operations.Select(each => Element(
+        var operations = resource.Operations.Select(each => CreateElement(
             "op", ("name", each.Name), ("interval", $"{each.IntervalMs}ms"), ("timeout", each.Timeout),
-            ("role", each.Role), ("on-fail", each.OnFail), Block("meta_attributes", each.Meta),
-            Block("instance_attributes", each.Parameters)));
-        return Element(
+            ("role", each.Role), ("on-fail", each.OnFail), BuildAttributeSet("meta_attributes", each.Meta),
+            BuildAttributeSet("instance_attributes", each.Parameters)));
+        return CreateElement(
             resource.Kind.ToString().ToLowerInvariant(), ("id", resource.Id), ("class", resource.Class),
-            ("provider", resource.Provider), ("type", resource.Type), Block("instance_attributes", resource.Parameters),
-            Block("meta_attributes", resource.Meta), Block("utilization", resource.Utilization),
+            ("provider", resource.Provider), ("type", resource.Type),
+            BuildAttributeSet("instance_attributes", resource.Parameters),
+            BuildAttributeSet("meta_attributes", resource.Meta), BuildAttributeSet("utilization", resource.Utilization),
             resource.Operations.Count == 0 ? null : new XElement("operations", operations),
-            resource.Children.Select(Resource));
+            resource.Children.Select(BuildResource));
     }
 
-    private XElement Constraints(SchedulerInput input)
+    private XElement BuildConstraints(SchedulerInput input)
     {
         // A location has either a node with a score and a role, or rules that carry their own.
-        var locations = input.Locations.Select(each => Element(
+        var locations = input.Locations.Select(each => CreateElement(
             "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
             each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
             each.Discovery == LocationConstraint.Always ? null : ("resource-discovery", each.Discovery),
-            each.Rules.Select(rule => Rule(rule with { Role = each.Role }))));
-        var colocations = input.Colocations.Select(each => Element(
+            each.Rules.Select(rule => BuildRule(rule with { Role = each.Role }))));
+        var colocations = input.Colocations.Select(each => CreateElement(
             "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
             ("with-rsc-role", each.PrimaryRole), ("score", each.Score), ("node-attribute", each.NodeAttribute),
             ("influence", each.Influence)));
-        var orders = input.Orders.Select(Order);
-        var tickets = input.TicketConstraints.Select(each => Element(
+        var orders = input.Orders.Select(BuildOrder);
+        var tickets = input.TicketConstraints.Select(each => CreateElement(
             "rsc_ticket", ("rsc", each.Resource), ("rsc-role", each.Role), ("ticket", each.Ticket),
             ("loss-policy", each.LossPolicy)));
         return new XElement("constraints", locations, colocations, orders, tickets);
     }
 
-    private XElement Order(OrderConstraint order) => order.Sets.Count == 0
-        ? Element(
+    private XElement BuildOrder(OrderConstraint order) => order.Sets.Count == 0
+        ? CreateElement(
             "rsc_order", ("first", order.First), ("first-action", order.FirstAction), ("then", order.Then),
             ("then-action", order.ThenAction), ("kind", order.Kind), ("symmetrical", order.Symmetrical),
             order.RequireAll ? null : ("require-all", false))
-        : Element(
-            "rsc_order", ("kind", order.Kind), ("symmetrical", order.Symmetrical), order.Sets.Select(set => Element(
+        : CreateElement(
+            "rsc_order", ("kind", order.Kind), ("symmetrical", order.Symmetrical),
+            order.Sets.Select(set => CreateElement(
                 "resource_set", ("sequential", set.Sequential), ("require-all", set.RequireAll), ("action", set.Action),
-                set.Resources.Select(id => Element("resource_ref", ("id", id))))));
+                set.Resources.Select(id => CreateElement("resource_ref", ("id", id))))));
 
-    private XElement Rule(Rule rule) => Element(
+    private XElement BuildRule(Rule rule) => CreateElement(
         "rule", ("boolean-op", rule.Any ? "or" : "and"), ("role", rule.Role), ("score-attribute", rule.ScoreAttribute),
-        rule.ScoreAttribute is null ? ("score", rule.Score) : null, rule.Conditions.Select(Condition));
+        rule.ScoreAttribute is null ? ("score", rule.Score) : null, rule.Conditions.Select(BuildCondition));
 
-    private XElement Condition(Condition condition) => condition switch
+    private XElement BuildCondition(Condition condition) => condition switch
     {
-        NestedCondition nested => Rule(nested.Rule),
-        AttributeCondition each => Element(
+        NestedCondition nested => BuildRule(nested.Rule),
+        AttributeCondition each => CreateElement(
             "expression", ("attribute", each.Attribute), ("operation", each.Operation), ("value", each.Value),
             ("type", each.Type)),
-        DateCondition each => Element(
-            "date_expression", ("operation", each.Operation), ("start", Date(each.Start)), ("end", Date(each.End)),
-            each.Specification is null ? null : Element("date_spec", each.Specification.Ranges.Select(
+        DateCondition each => CreateElement(
+            "date_expression", ("operation", each.Operation), ("start", FormatDate(each.Start)),
+            ("end", FormatDate(each.End)),
+            each.Specification is null ? null : CreateElement("date_spec", each.Specification.Ranges.Select(
                 range => new XAttribute(range.Key, $"{range.Value.Least}-{range.Value.Most}")))),
         _ => throw new ArgumentException($"no cluster file has a {condition.GetType().Name}", nameof(condition)),
     };
 
-    private static string? Date(long? seconds) =>
-        seconds is { } known ? $"{DateTimeOffset.FromUnixTimeSeconds(known):s}Z" : null;
+    private static string? FormatDate(long? seconds) =>
+        seconds is { } unixSeconds ? $"{DateTimeOffset.FromUnixTimeSeconds(unixSeconds):s}Z" : null;
 
-    private XElement Node(NodeRecord node) => Element(
+    private XElement BuildNodeState(NodeRecord node) => CreateElement(
         "node_state", ("id", node.Id), ("uname", node.Name), ("in_ccm", node.InCluster),
         ("crmd", node.ProcessOnline ? "online" : "offline"), ("join", node.Join), ("expected", node.Expected),
         ("node_in_maintenance", node.UnderMaintenance),
-        Element("transient_attributes", Block("instance_attributes", node.Attributes)),
-        Element("lrm", new XElement("lrm_resources", node.Resources.Select(record => Element(
+        CreateElement("transient_attributes", BuildAttributeSet("instance_attributes", node.Attributes)),
+        CreateElement("lrm", new XElement("lrm_resources", node.Resources.Select(record => CreateElement(
             "lrm_resource", ("id", record.Id), ("class", record.Class), ("provider", record.Provider),
-            ("type", record.Type), record.Operations.Select(Operation))))));
+            ("type", record.Type), record.Operations.Select(BuildOperationRecord))))));
 
-    private XElement Operation(OperationRecord each) => Element(
+    private XElement BuildOperationRecord(OperationRecord each) => CreateElement(
         "lrm_rsc_op", ("operation", each.Task), ("interval", each.IntervalMs), ("call-id", each.Call),
         ("rc-code", each.ExitCode), ("op-status", (int)each.Status), ("transition-key", $"0:0:{each.Expected}:ocf"),
         ("migrate_source", each.MigrateSource), ("migrate_target", each.MigrateTarget));
@@ -165,20 +177,20 @@ public sealed class CibWriter
     /// Merges attribute blocks into one element, keeping the first value of each name. Returns null if all blocks are
     /// empty.
     /// </summary>
-    private XElement? Block(string name, IReadOnlyList<AttributeBlock> blocks) =>
-        blocks.All(block => block.Values.Count == 0) ? null : Element(
+    private XElement? BuildAttributeSet(string name, IReadOnlyList<AttributeBlock> blocks) =>
+        blocks.All(block => block.Values.Count == 0) ? null : CreateElement(
             name, blocks.SelectMany(block => block.Values).DistinctBy(pair => pair.Key)
-                .Select(pair => Element("nvpair", ("name", pair.Key), new XAttribute("value", pair.Value))));
+                .Select(pair => CreateElement("nvpair", ("name", pair.Key), new XAttribute("value", pair.Value))));
 
     /// <summary>
     /// Creates an element with a generated id that no resource has. An id among the parts replaces the generated one.
     /// </summary>
     /// <param name="parts">Children, and attributes as pairs. An attribute without a value is left out.</param>
-    private XElement Element(string name, params object?[] parts)
+    private XElement CreateElement(string name, params object?[] parts)
     {
-        do _ids++;
-        while (_usedIds.Contains($"Ocf-{_ids}"));
-        var element = new XElement(name, new XAttribute("id", $"Ocf-{_ids}"));
+        do _lastIdNumber++;
+        while (_reservedIds.Contains($"Ocf-{_lastIdNumber}"));
+        var element = new XElement(name, new XAttribute("id", $"Ocf-{_lastIdNumber}"));
         foreach (var part in parts)
             if (part is (string key, var value))
                 element.SetAttributeValue(key, value is "" or Role.Unknown ? null : value);

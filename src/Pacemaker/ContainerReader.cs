@@ -13,49 +13,54 @@ internal static class ContainerReader
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
         var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
         // 'masters' is the older name of 'promoted-max'.
-        var promoted = Number("promoted-max", Number("masters", otherwise: 0));
+        var promotedMax = ReadCount("promoted-max", ReadCount("masters", defaultValue: 0));
         var address = network?["ip-range-start"];
-        var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
+        var storageMappings = bundle.Child("storage")?.Children("storage-mapping") ?? [];
         string?[] options =
         [
             engine?["network"] is { } name ? $"--net={name}" : null,
-            .. (network?.Children("port-mapping") ?? []).Select(port => Port(port, address is not null)),
-            .. folders.Select(folder => "-v " + Joined(':', Source(folder), folder["target-dir"], folder["options"])),
+            .. (network?.Children("port-mapping") ?? []).Select(port => FormatPortOption(port, address is not null)),
+            .. storageMappings.Select(storageMapping => "-v " + JoinNonNull(
+                ':', GetHostDirectory(storageMapping), storageMapping["target-dir"], storageMapping["options"])),
             engine?["options"],
         ];
         // The agent's 'mount_points' lists the directories that are private to a replica.
-        var own = folders.Where(folder => folder["source-dir"] is null).Select(Source);
+        var replicaDirectories =
+            storageMappings.Where(storageMapping => storageMapping["source-dir"] is null).Select(GetHostDirectory);
         return new ContainerDefinition(
             engine?.Name ?? "docker",
-            Number("replicas", Math.Max(1, promoted)),
-            Number("replicas-per-host", otherwise: 1),
-            promoted, address, bundle.Child("primitive") is not null)
+            ReadCount("replicas", Math.Max(1, promotedMax)),
+            ReadCount("replicas-per-host", defaultValue: 1),
+            promotedMax, address, bundle.Child("primitive") is not null)
         {
-            Parameters = Given(
-                ("image", engine?["image"]), ("allow_pull", "true"), ("run_opts", Joined(' ', options)),
-                ("run_cmd", engine?["run-command"]), ("mount_points", Joined(',', own))),
-            Network = Given(
+            Parameters = ToNonEmptyPairs(
+                ("image", engine?["image"]), ("allow_pull", "true"), ("run_opts", JoinNonNull(' ', options)),
+                ("run_cmd", engine?["run-command"]), ("mount_points", JoinNonNull(',', replicaDirectories))),
+            Network = ToNonEmptyPairs(
                 ("ip-range-start", address), ("host-netmask", network?["host-netmask"]),
                 ("host-interface", network?["host-interface"])),
         };
 
-        int Number(string key, int otherwise) => engine?.Value(key, CibValue.Count) ?? otherwise;
+        int ReadCount(string key, int defaultValue) => engine?.Value(key, CibValue.ParseCount) ?? defaultValue;
 
         // With source-dir-root, each replica gets its own subdirectory.
-        string? Source(CibElement folder) =>
-            folder.IgnoreAttributes("id")["source-dir"] ?? $"{folder["source-dir-root"]}/{bundle.Id}-${{instance}}";
+        string? GetHostDirectory(CibElement storageMapping) =>
+            storageMapping.IgnoreAttributes("id")["source-dir"]
+                ?? $"{storageMapping["source-dir-root"]}/{bundle.Id}-${{instance}}";
     }
 
     /// <summary>Formats a port mapping as the engine's option <c>-p [ADDRESS:]HOST_PORT:CONTAINER_PORT</c>.</summary>
-    private static string Port(CibElement mapping, bool hasAddress)
+    private static string FormatPortOption(CibElement mapping, bool hasAddress)
     {
-        var outer = mapping.IgnoreAttributes("id")["port"] ?? mapping["range"];
-        return "-p " + Joined(':', hasAddress ? "${address}" : null, outer, mapping["internal-port"] ?? outer);
+        var hostPort = mapping.IgnoreAttributes("id")["port"] ?? mapping["range"];
+        return "-p "
+            + JoinNonNull(':', hasAddress ? "${address}" : null, hostPort, mapping["internal-port"] ?? hostPort);
     }
 
-    private static string Joined(char between, params IEnumerable<string?> parts) =>
-        string.Join(between, parts.OfType<string>());
+    private static string JoinNonNull(char separator, params IEnumerable<string?> parts) =>
+        string.Join(separator, parts.OfType<string>());
 
-    private static KeyValuePair<string, string>[] Given(params (string Name, string? Value)[] all) =>
-        [.. all.Where(each => each.Value?.Length > 0).Select(each => KeyValuePair.Create(each.Name, each.Value ?? ""))];
+    private static KeyValuePair<string, string>[] ToNonEmptyPairs(params (string Name, string? Value)[] pairs) =>
+        [.. pairs.Where(each => each.Value?.Length > 0)
+            .Select(each => KeyValuePair.Create(each.Name, each.Value ?? ""))];
 }

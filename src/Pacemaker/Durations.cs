@@ -44,7 +44,7 @@ public static class Durations
         }
         catch (ArgumentOutOfRangeException)
         {
-            throw duration.Fault("this duration ends outside the years 1 to 9999; shorten it");
+            throw duration.CreateException("this duration ends outside the years 1 to 9999; shorten it");
         }
     }
 }

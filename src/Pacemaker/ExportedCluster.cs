@@ -12,13 +12,13 @@ internal static class ExportedCluster
 {
     /// <summary>Completes the input, and folds the instances of each unique clone into one clone if possible.</summary>
     /// <param name="bundles">The ids of the clones that become Pacemaker bundles, in which replicas may differ.</param>
-    public static SchedulerInput Of(ClusterConfiguration cluster, SchedulerInput input, string[] bundles)
+    public static SchedulerInput Build(ClusterConfiguration cluster, SchedulerInput input, string[] bundles)
     {
         var firstInstances = cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>()
             .Where(each => each.Number == 0);
         var result = WithSeparateInstances(cluster, input);
         foreach (var first in firstInstances)
-            result = new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).Into(result);
+            result = new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).FoldInto(result);
         return result;
     }
 
@@ -28,20 +28,22 @@ internal static class ExportedCluster
     public static SchedulerInput WithSeparateInstances(ClusterConfiguration cluster, SchedulerInput input)
     {
         // With 'off' Pacemaker never reboots, whatever a device says. With 'reboot' each device decides.
-        var action = Block([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
+        var action = CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
         // Only the properties are needed, and listing the settings of thousands of resources takes long.
-        var bare = cluster with { Groups = [], Locations = [], Colocations = [], Orders = [], Tickets = [] };
+        var withoutResources =
+            cluster with { Groups = [], Locations = [], Colocations = [], Orders = [], Tickets = [] };
         // A cluster file has Pacemaker's names, with few exceptions.
-        var options = SettingList.Of(bare).All
+        var options = SettingList.Of(withoutResources).All
             .Where(each => each.Path.StartsWith("properties.", StringComparison.Ordinal))
             .Select(each => (Name: each.Path.Split('.')[1], each.Value))
             .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness" or "agent-environment"))
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         return input with
         {
-            Options = [action, .. input.Options, Block([("cluster-name", cluster.Name), .. options])],
+            Options = [action, .. input.Options, CreateBlock([("cluster-name", cluster.Name), .. options])],
             Nodes = [.. input.Nodes.Select(WithAttributes)],
-            Resources = [.. cluster.Fencing.Select(each => Device(each, cluster)), .. input.Resources.Select(WithMeta)],
+            Resources = [.. cluster.Fencing.Select(each => ToFenceResource(each, cluster)),
+                .. input.Resources.Select(WithMeta)],
         };
 
         NodeDefinition WithAttributes(NodeDefinition node) => node with
@@ -53,7 +55,7 @@ internal static class ExportedCluster
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
         {
             Children = [.. resource.Children.Select(WithMeta)],
-            Meta = [.. resource.Meta, Block(MetaOf(resource, cluster))],
+            Meta = [.. resource.Meta, CreateBlock(MetaOf(resource, cluster))],
         };
     }
 
@@ -63,26 +65,28 @@ internal static class ExportedCluster
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone
                 ? ResourceOptions.Clone.Attributes(clone)
                 : [];
-        var group = cluster.FindGroup(definition.Id);
-        var resource = cluster.FindResource(definition.Id);
+        var groupIndex = cluster.FindGroup(definition.Id);
+        var resourceIndex = cluster.FindResource(definition.Id);
         return
         [
-            .. group < 0 ? [] : ResourceOptions.Group.Attributes(cluster.Groups[group]),
-            .. resource < 0 ? [] : ResourceOptions.Meta.Attributes(cluster.Resources[resource]),
-            .. resource < 0 ? [] : ResourceOptions.Member.Attributes(cluster.Resources[resource]),
+            .. groupIndex < 0 ? [] : ResourceOptions.Group.Attributes(cluster.Groups[groupIndex]),
+            .. resourceIndex < 0 ? [] : ResourceOptions.Meta.Attributes(cluster.Resources[resourceIndex]),
+            .. resourceIndex < 0 ? [] : ResourceOptions.Member.Attributes(cluster.Resources[resourceIndex]),
         ];
     }
 
-    private static ResourceDefinition Device(FencingDevice device, ClusterConfiguration cluster)
+    private static ResourceDefinition ToFenceResource(FencingDevice device, ClusterConfiguration cluster)
     {
         var targets = cluster.Names.Where(name => cluster.FindNode(name) is { } node && device.Targets.Contains(node));
-        List<(string Name, string Value)> own =
+        List<(string Name, string Value)> pcmkParameters =
         [
-            ("pcmk_host_list", string.Join(' ', targets)), ("pcmk_off_timeout", Text(device.Timeout)),
-            ("pcmk_reboot_timeout", Text(device.Timeout)), ("pcmk_delay_base", BaseDelay(device, cluster)),
-            ("pcmk_delay_max", Text(device.DelayMax)),
+            ("pcmk_host_list", string.Join(' ', targets)), ("pcmk_off_timeout", FormatDuration(device.Timeout)),
+            ("pcmk_reboot_timeout", FormatDuration(device.Timeout)),
+            ("pcmk_delay_base", FormatBaseDelay(device, cluster)),
+            ("pcmk_delay_max", FormatDuration(device.DelayMax)),
         ];
-        if (!device.Reboots) own.Add(("pcmk_reboot_action", new FenceParameters(device).WordFor("off") ?? "off"));
+        if (!device.Reboots)
+            pcmkParameters.Add(("pcmk_reboot_action", new FenceParameters(device).WordFor("off") ?? "off"));
         return new ResourceDefinition(ResourceKind.Primitive, device.Id)
         {
             Class = "stonith",
@@ -90,9 +94,9 @@ internal static class ExportedCluster
             Parameters =
             [
                 new(Id: "", Score: 0, Rule: null, device.Parameters),
-                Block(own.Where(each => each.Value != Text(TimeSpan.Zero))),
+                CreateBlock(pcmkParameters.Where(each => each.Value != FormatDuration(TimeSpan.Zero))),
             ],
-            Meta = device.LeavesPower ? [Block([("provides", "unfencing")])] : [],
+            Meta = device.LeavesPower ? [CreateBlock([("provides", "unfencing")])] : [],
         };
     }
 
@@ -100,20 +104,22 @@ internal static class ExportedCluster
     /// Returns the value of <c>pcmk_delay_base</c>. Pacemaker's delay depends only on the target, so each target gets
     /// the longest delay with which any other node would fence it.
     /// </summary>
-    private static string BaseDelay(FencingDevice device, ClusterConfiguration cluster)
+    private static string FormatBaseDelay(FencingDevice device, ClusterConfiguration cluster)
     {
         var delays = device.Targets.Select(target =>
         {
             var delaysOfOtherNodes = device.Delays.Where((_, i) => i != target.Index);
             var longest = delaysOfOtherNodes.Append(device.TargetDelays.ElementAtOrDefault(target.Index)).Max();
-            return (Node: cluster.NameOf(target), Time: Text(longest));
+            return (Node: cluster.NameOf(target), Time: FormatDuration(longest));
         });
-        return delays.Select(each => each.Time).Distinct().ToList() is [var same] ? same : HostMap.Write(delays);
+        return delays.Select(each => each.Time).Distinct().ToList() is [var commonDelay]
+            ? commonDelay
+            : HostMap.Write(delays);
     }
 
-    public static string Text(TimeSpan span) =>
+    public static string FormatDuration(TimeSpan span) =>
         span.Milliseconds == 0 ? $"{(long)span.TotalSeconds}s" : $"{(long)span.TotalMilliseconds}ms";
 
-    public static AttributeBlock Block(IEnumerable<(string Name, string Value)> values) =>
+    public static AttributeBlock CreateBlock(IEnumerable<(string Name, string Value)> values) =>
         new(Id: "", Score: 0, Rule: null, [.. values.Select(each => KeyValuePair.Create(each.Name, each.Value))]);
 }

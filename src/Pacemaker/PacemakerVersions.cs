@@ -7,7 +7,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class PacemakerVersions
 {
-    private static readonly Version FeatureSetOf3 = new(3, 20);
+    private static readonly Version Pacemaker3FeatureSet = new(3, 20);
 
     private static readonly (string Old, string New)[] Renamed =
     [
@@ -31,7 +31,7 @@ internal static class PacemakerVersions
     /// </summary>
     public static bool IsAtLeast3(CibElement root)
     {
-        if (Version.TryParse(root.Peek("crm_feature_set"), out var features)) return features >= FeatureSetOf3;
+        if (Version.TryParse(root.Peek("crm_feature_set"), out var features)) return features >= Pacemaker3FeatureSet;
         // Version 4 of the CIB schema came with Pacemaker 3.
         if (root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true) return true;
         return OptionsIn(root)
@@ -47,13 +47,13 @@ internal static class PacemakerVersions
         var unconditionalNames = options.Where(block => block.Rule is null)
             .SelectMany(block => block.Values)
             .Select(pair => pair.Key);
-        var replaced = unconditionalNames.Intersect(NewNames).Select(OldName).ToList();
+        var overriddenOldNames = unconditionalNames.Intersect(NewNames).Select(OldName).ToList();
         var blocks = options.Select(block => block with
         {
             Values =
             [
                 .. from pair in block.Values
-                   where !replaced.Contains(pair.Key)
+                   where !overriddenOldNames.Contains(pair.Key)
                    let oldValue = pair is ("no-quorum-policy", "fence") ? "suicide" : pair.Value
                    select KeyValuePair.Create(OldName(pair.Key), oldValue),
             ],
@@ -64,7 +64,7 @@ internal static class PacemakerVersions
     }
 
     /// <summary>Returns a remark for each fencing option of a later version that the scheduler lacks.</summary>
-    public static IEnumerable<CibRemark> Unsupported(CibElement root) =>
+    public static IEnumerable<CibRemark> FindUnsupportedOptions(CibElement root) =>
         from pair in OptionsIn(root)
         let name = pair.Peek("name")
         let value = pair.Peek("value") ?? ""

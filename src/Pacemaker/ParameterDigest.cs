@@ -6,7 +6,7 @@ namespace Ocf.Pacemaker;
 /// <summary>The checksum that Pacemaker records of the parameters with which an operation ran.</summary>
 internal static class ParameterDigest
 {
-    public static string Of(IReadOnlyList<KeyValuePair<string, string>> parameters)
+    public static string Compute(IReadOnlyList<KeyValuePair<string, string>> parameters)
     {
         var text = new StringBuilder(" <parameters");
         foreach (var (name, value) in parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal))

@@ -17,28 +17,29 @@ internal static class ResourcePattern
             .. from id in ids
                let match = CibValue.Match(element, isInverted ? pattern[1..] : pattern, id)
                where match.Success != isInverted
-               select location with { Resources = [id], Rules = [.. location.Rules.Select(rule => Fill(rule, match))] },
+               select location with { Resources = [id],
+                   Rules = [.. location.Rules.Select(rule => SubstituteGroups(rule, match))] },
         ];
         if (expanded.Count == 0) element.IgnoreAttributes("rsc-pattern");
         return expanded;
     }
 
-    private static Rule Fill(Rule rule, Match match) => rule with
+    private static Rule SubstituteGroups(Rule rule, Match match) => rule with
     {
-        ScoreAttribute = rule.ScoreAttribute is { } name ? Fill(name, match) : null,
+        ScoreAttribute = rule.ScoreAttribute is { } name ? SubstituteGroups(name, match) : null,
         Conditions =
         [
             .. rule.Conditions.Select(condition => condition switch
             {
-                NestedCondition nested => new NestedCondition(Fill(nested.Rule, match)),
-                AttributeCondition asked => asked with { Attribute = Fill(asked.Attribute, match) },
+                NestedCondition nested => new NestedCondition(SubstituteGroups(nested.Rule, match)),
+                AttributeCondition test => test with { Attribute = SubstituteGroups(test.Attribute, match) },
                 _ => condition,
             }),
         ],
     };
 
     /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the groups of the match.</summary>
-    private static string Fill(string name, Match match)
+    private static string SubstituteGroups(string name, Match match)
     {
         if (!match.Success) return name;
         for (var digit = 0; digit <= 9; digit++)

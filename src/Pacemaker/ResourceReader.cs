@@ -3,49 +3,49 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads the resources of a CIB, and merges each template into the resources that use it.</summary>
-internal sealed class ResourceReader(AttributeReader sets, CibElement? configuration, bool isOfPacemaker3)
+internal sealed class ResourceReader(AttributeReader attributeReader, CibElement? configuration, bool isFromPacemaker3)
 {
     private readonly Dictionary<string, CibElement> _templates = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, List<string>> _made = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<string>> _usersByTemplate = new(StringComparer.Ordinal);
 
     /// <summary>
     /// The ids of the resources that use each template. A constraint that names a template applies to all of them.
     /// </summary>
     public IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Templates =>
-        _made.Select(pair => KeyValuePair.Create(pair.Key, (IReadOnlyList<string>)pair.Value));
+        _usersByTemplate.Select(pair => KeyValuePair.Create(pair.Key, (IReadOnlyList<string>)pair.Value));
 
     public List<ResourceDefinition> Read()
     {
-        var all = configuration?.Child("resources");
-        foreach (var template in all?.Children("template") ?? []) _templates[template.Id] = template;
-        var elements = all?.Children("primitive", "group", "clone", "master", "bundle") ?? [];
-        return [.. elements.Select(Resource)];
+        var section = configuration?.Child("resources");
+        foreach (var template in section?.Children("template") ?? []) _templates[template.Id] = template;
+        var elements = section?.Children("primitive", "group", "clone", "master", "bundle") ?? [];
+        return [.. elements.Select(ReadResource)];
     }
 
-    private ResourceDefinition Resource(CibElement element) => element.IgnoreAttributes("description").Name switch
+    private ResourceDefinition ReadResource(CibElement element) => element.IgnoreAttributes("description").Name switch
     {
-        "primitive" => Primitive(element),
-        "group" => Outer(element, ResourceKind.Group),
+        "primitive" => ReadPrimitive(element),
+        "group" => ReadGroupOrClone(element, ResourceKind.Group),
         "bundle" => new ResourceDefinition(ResourceKind.Bundle, element.Id)
         {
-            Meta = sets.Blocks(element, "meta_attributes"),
-            Children = [.. element.Children("primitive").Select(Resource)],
+            Meta = attributeReader.ReadBlocks(element, "meta_attributes"),
+            Children = [.. element.Children("primitive").Select(ReadResource)],
             Container = ContainerReader.Read(element),
         },
-        _ => Outer(element, ResourceKind.Clone),
+        _ => ReadGroupOrClone(element, ResourceKind.Clone),
     };
 
-    private ResourceDefinition Outer(CibElement element, ResourceKind kind)
+    private ResourceDefinition ReadGroupOrClone(CibElement element, ResourceKind kind)
     {
-        var meta = sets.Blocks(element, "meta_attributes");
-        if (element.Name == "master") meta = [.. meta, Single("promotable", "true")];
-        if (kind == ResourceKind.Clone && isOfPacemaker3 && IsUniqueByDefault(meta))
-            meta = [.. meta, Single("globally-unique", "true")];
+        var meta = attributeReader.ReadBlocks(element, "meta_attributes");
+        if (element.Name == "master") meta = [.. meta, CreateBlock("promotable", "true")];
+        if (kind == ResourceKind.Clone && isFromPacemaker3 && IsUniqueByDefault(meta))
+            meta = [.. meta, CreateBlock("globally-unique", "true")];
         return new ResourceDefinition(kind, element.Id)
         {
             Meta = meta,
-            Parameters = sets.Blocks(element, "instance_attributes"),
-            Children = [.. element.Children("primitive", "group").Select(Resource)],
+            Parameters = attributeReader.ReadBlocks(element, "instance_attributes"),
+            Children = [.. element.Children("primitive", "group").Select(ReadResource)],
         };
     }
 
@@ -54,65 +54,66 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     /// </summary>
     private bool IsUniqueByDefault(IReadOnlyList<AttributeBlock> meta)
     {
-        var values = meta.Concat(sets.Blocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
+        var values = meta.Concat(attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
             .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
         return !values.Contains("globally-unique") && Written.Score(values["clone-node-max"].FirstOrDefault("1")) > 1;
     }
 
-    private static AttributeBlock Single(string name, string value) =>
+    private static AttributeBlock CreateBlock(string name, string value) =>
         new(Id: "", Score: 0, Rule: null, [KeyValuePair.Create(name, value)]);
 
-    private ResourceDefinition Primitive(CibElement element)
+    private ResourceDefinition ReadPrimitive(CibElement element)
     {
         CibElement? template = null;
         if (element["template"] is { } name && _templates.TryGetValue(name, out template))
         {
-            if (!_made.TryGetValue(name, out var made))
+            if (!_usersByTemplate.TryGetValue(name, out var users))
             {
-                made = [];
-                _made[name] = made;
+                users = [];
+                _usersByTemplate[name] = users;
             }
 
-            made.Add(element.Id);
+            users.Add(element.Id);
         }
 
-        IReadOnlyList<AttributeBlock> Both(string kind) =>
-            [.. sets.Blocks(element, kind), .. sets.Blocks(template, kind)];
-        var own = Operations(element);
+        IReadOnlyList<AttributeBlock> OwnAndTemplateBlocks(string kind) =>
+            [.. attributeReader.ReadBlocks(element, kind), .. attributeReader.ReadBlocks(template, kind)];
+        var ownOperations = ReadOperations(element);
         return new ResourceDefinition(ResourceKind.Primitive, element.Id)
         {
             Class = element["class"] ?? template?["class"] ?? "",
             Provider = element["provider"] ?? template?["provider"] ?? "",
             Type = element["type"] ?? template?["type"] ?? "",
-            Meta = Both("meta_attributes"),
-            Parameters = Both("instance_attributes"),
-            Utilization = Both("utilization"),
+            Meta = OwnAndTemplateBlocks("meta_attributes"),
+            Parameters = OwnAndTemplateBlocks("instance_attributes"),
+            Utilization = OwnAndTemplateBlocks("utilization"),
             Operations =
             [
-                .. own,
+                .. ownOperations,
                 // The template contributes only the operations that the resource does not define itself.
-                .. Operations(template).Where(operation => !own.Exists(
-                    mine => mine.Name == operation.Name && mine.Role == operation.Role)),
+                .. ReadOperations(template).Where(operation => !ownOperations.Exists(
+                    ownOperation => ownOperation.Name == operation.Name && ownOperation.Role == operation.Role)),
             ],
         };
     }
 
-    private List<OperationDefinition> Operations(CibElement? element) =>
+    private List<OperationDefinition> ReadOperations(CibElement? element) =>
         element?.Child("operations") is not { } list
             ? []
-            : [.. list.IgnoreAttributes("id").Children("op").Select(Operation)];
+            : [.. list.IgnoreAttributes("id").Children("op").Select(ReadOperation)];
 
-    private OperationDefinition Operation(CibElement element) => sets.From(element, new OperationDefinition(
-        element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
-        element.Text("name"),
-        (long?)element.Value("interval", CibValue.Time)?.TotalMilliseconds
-            ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),
-        AttributeReader.Role(element, "role"),
-        element.Value("enabled", CibValue.Flag) ?? true,
-        element["on-fail"],
-        element["timeout"],
-        sets.Blocks(element, "meta_attributes"))
-    {
-        Parameters = sets.Blocks(element, "instance_attributes"),
-    });
+    private OperationDefinition ReadOperation(CibElement element) =>
+        attributeReader.RecordOrigin(element, new OperationDefinition(
+            element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
+            element.Text("name"),
+            (long?)element.Value("interval", CibValue.ParseDuration)?.TotalMilliseconds
+                ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),
+            AttributeReader.ReadRole(element, "role"),
+            element.Value("enabled", CibValue.ParseBoolean) ?? true,
+            element["on-fail"],
+            element["timeout"],
+            attributeReader.ReadBlocks(element, "meta_attributes"))
+        {
+            Parameters = attributeReader.ReadBlocks(element, "instance_attributes"),
+        });
 }

@@ -5,12 +5,12 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads the status section of a CIB: node states, operation histories and tickets.</summary>
 internal sealed class StatusReader
 {
-    private readonly AttributeReader _sets;
+    private readonly AttributeReader _attributeReader;
 
-    public StatusReader(AttributeReader sets, CibElement? status)
+    public StatusReader(AttributeReader attributeReader, CibElement? status)
     {
-        _sets = sets;
-        Nodes = [.. (status?.Children("node_state") ?? []).Select(Node)];
+        _attributeReader = attributeReader;
+        Nodes = [.. (status?.Children("node_state") ?? []).Select(ReadNode)];
         Tickets =
         [
             .. (status?.Child("tickets")?.Children("ticket_state") ?? []).Select(ticket => new TicketState(
@@ -24,43 +24,44 @@ internal sealed class StatusReader
 
     private static bool IsTrue(string? text) => text is "true" or "1" or "yes" or "on";
 
-    private NodeRecord Node(CibElement element)
+    private NodeRecord ReadNode(CibElement element)
     {
         element.IgnoreAttributes("ha", "crm-debug-origin", "crm_feature_set", "node_unclean", "shutdown");
         return new NodeRecord(
             element.Id,
             element.Text("uname", element.Id),
             // Since Pacemaker 2.1.7, in_ccm and crmd hold the time at which they became true, or zero.
-            element["in_ccm"] is { } member ? CibValue.Flag(member) != false : null,
+            element["in_ccm"] is { } member ? CibValue.ParseBoolean(member) != false : null,
             element["crmd"] == "online" || element.Number("crmd") > 0,
             element.Text("join", "down"),
             element.Text("expected"),
             IsTrue(element["remote_node"]),
             element["node_fenced"] is { } fenced && fenced != "0" && fenced != "false",
             IsTrue(element["node_in_maintenance"]),
-            _sets.Blocks(element.Child("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
+            _attributeReader.ReadBlocks(
+                element.Child("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
             element.Child("lrm")?.IgnoreAttributes("id").Child("lrm_resources")?.IgnoreAttributes("id").Records ?? []);
     }
 
-    public static ResourceRecord Resource(CibElement element) => new(
+    public static ResourceRecord ReadResource(CibElement element) => new(
         element.Id,
         element.Text("class"),
         element.Text("provider"),
         element.Text("type"),
         element["container"],
-        Operations(element.Children("lrm_rsc_op")))
+        ReadOperations(element.Children("lrm_rsc_op")))
     {
         ShutdownLock = element.Number("shutdown-lock"),
     };
 
-    private static OperationRecord[] Operations(IReadOnlyList<CibElement> elements)
+    private static OperationRecord[] ReadOperations(IReadOnlyList<CibElement> elements)
     {
         var operations = new OperationRecord[elements.Count];
-        for (var index = 0; index < operations.Length; index++) operations[index] = Operation(elements[index]);
+        for (var index = 0; index < operations.Length; index++) operations[index] = ReadOperation(elements[index]);
         return operations;
     }
 
-    private static OperationRecord Operation(CibElement element)
+    private static OperationRecord ReadOperation(CibElement element)
     {
         var record = new OperationRecord(
             element.Id,
@@ -93,7 +94,7 @@ internal sealed class StatusReader
     {
         var parts = key.Split(':');
         return parts.MoveNext() && parts.MoveNext() && parts.MoveNext()
-            ? (int)CibElement.NumberIn(key[parts.Current])
+            ? (int)CibElement.ParseNumber(key[parts.Current])
             : 0;
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Plugins;
 /// </summary>
 internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
 {
-    private const uint Abi = 1;
+    private const uint AbiVersion = 1;
     private const string EntryPoint = "ocf_plugin_describe";
 
     private readonly delegate* unmanaged<ulong, ulong, int> _breakTie;
@@ -20,17 +20,18 @@ internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
     {
         if (!NativeLibrary.TryGetExport(SharedObject.Load(path), EntryPoint, out var describe))
             throw new PluginRefused($"{path} is not a plug-in: it must define {EntryPoint}() of <ocf/plugin.h>");
-        var found = ((delegate* unmanaged<uint, Description*>)describe)(Abi);
-        if (found is null) throw new PluginRefused($"{path} refuses this program, which has plug-in ABI {Abi}");
-        if (found->Version != Abi)
+        var description = ((delegate* unmanaged<uint, Description*>)describe)(AbiVersion);
+        if (description is null)
+            throw new PluginRefused($"{path} refuses this program, which has plug-in ABI {AbiVersion}");
+        if (description->Version != AbiVersion)
             throw new PluginRefused(
-                $"{path} was built for plug-in ABI {found->Version}, and this program has ABI {Abi}: build it with "
+                $"{path} was built for plug-in ABI {description->Version}, and this program has ABI {AbiVersion}: build it with "
                 + "the <ocf/plugin.h> of this release");
-        if (Marshal.PtrToStringUTF8(found->Name) is not { } name
-            || Marshal.PtrToStringUTF8(found->License) is not { } license
-            || found->BreakTie == 0)
+        if (Marshal.PtrToStringUTF8(description->Name) is not { } name
+            || Marshal.PtrToStringUTF8(description->License) is not { } license
+            || description->BreakTie == 0)
             throw new PluginRefused($"{path} must set name, license and break_tie in its struct ocf_plugin");
-        _breakTie = (delegate* unmanaged<ulong, ulong, int>)found->BreakTie;
+        _breakTie = (delegate* unmanaged<ulong, ulong, int>)description->BreakTie;
         Kind = NodeQuorum.With(name, this);
         License = license;
     }

@@ -15,15 +15,15 @@ internal static partial class PluginFile
 
     // AT_EMPTY_PATH makes statx() examine the descriptor itself. The mask is STATX_TYPE | STATX_UID.
     private const int EmptyPath = 0x1000;
-    private const uint KindAndOwner = 1 | 8;
+    private const uint TypeAndOwnerMask = 1 | 8;
 
     // The size of struct statx, and the offsets of stx_uid and stx_mode. They are the same on every processor.
     private const int StatusLength = 256;
-    private const int OwnerAt = 20;
-    private const int ModeAt = 28;
+    private const int OwnerOffset = 20;
+    private const int ModeOffset = 28;
 
     // S_IFMT and S_IFREG.
-    private const int KindBits = 0xF000;
+    private const int FileTypeMask = 0xF000;
     private const int RegularFile = 0x8000;
 
     // O_NONBLOCK and O_CLOEXEC. Without O_NONBLOCK, opening a FIFO would block until it has a writer.
@@ -45,22 +45,22 @@ internal static partial class PluginFile
     {
         var file = Open(path, NonBlockingOpenFlags);
         if (file.IsInvalid) throw new PluginRefused($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
-        Check(path, file);
+        CheckTypeAndPermissions(path, file);
         return file;
     }
 
     [SupportedOSPlatform("linux")]
-    private static void Check(string path, SafeFileHandle file)
+    private static void CheckTypeAndPermissions(string path, SafeFileHandle file)
     {
         Span<byte> status = stackalloc byte[StatusLength];
-        if (StatX(file, path: "", EmptyPath, KindAndOwner, ref status[0]) != 0)
+        if (StatX(file, path: "", EmptyPath, TypeAndOwnerMask, ref status[0]) != 0)
             throw new PluginRefused($"the owner of {path} is unknown: error {Marshal.GetLastPInvokeError()}");
-        if ((BitConverter.ToUInt16(status[ModeAt..]) & KindBits) != RegularFile)
+        if ((BitConverter.ToUInt16(status[ModeOffset..]) & FileTypeMask) != RegularFile)
             throw new PluginRefused($"{path} is not a regular file");
         if ((File.GetUnixFileMode(file) & (UnixFileMode.GroupWrite | UnixFileMode.OtherWrite)) != 0)
             throw new PluginRefused($"other users can write to {path}; run: chmod go-w {path}");
-        var owner = BitConverter.ToUInt32(status[OwnerAt..]);
-        if (owner != 0 && owner != EffectiveUser())
+        var owner = BitConverter.ToUInt32(status[OwnerOffset..]);
+        if (owner != 0 && owner != GetEffectiveUserId())
             throw new PluginRefused($"{path} belongs to user {owner}; it must be root's or this process's");
     }
 
@@ -71,5 +71,5 @@ internal static partial class PluginFile
     private static partial int StatX(SafeFileHandle folder, string path, int flags, uint mask, ref byte status);
 
     [LibraryImport("libc", EntryPoint = "geteuid")]
-    private static partial uint EffectiveUser();
+    private static partial uint GetEffectiveUserId();
 }

@@ -18,7 +18,7 @@ internal sealed record PluginManifest(int Level, string License, string Export)
         foreach (var handle in metadata.GetAssemblyDefinition().GetCustomAttributes())
         {
             var attribute = metadata.GetCustomAttribute(handle);
-            if (TypeOf(attribute, metadata) != typeof(PluginAttribute).FullName) continue;
+            if (GetAttributeTypeName(attribute, metadata) != typeof(PluginAttribute).FullName) continue;
             var value = metadata.GetBlobReader(attribute.Value);
             // Skip the two-byte prolog (ECMA-335, II.23.3). The constructor's arguments follow it in order.
             value.Offset = sizeof(ushort);
@@ -29,7 +29,7 @@ internal sealed record PluginManifest(int Level, string License, string Export)
     }
 
     /// <returns>The attribute's type name. Null for a generic type, or one that the assembly itself defines.</returns>
-    private static string? TypeOf(CustomAttribute attribute, MetadataReader metadata)
+    private static string? GetAttributeTypeName(CustomAttribute attribute, MetadataReader metadata)
     {
         if (attribute.Constructor.Kind != HandleKind.MemberReference) return null;
         var parent = metadata.GetMemberReference((MemberReferenceHandle)attribute.Constructor).Parent;

@@ -24,10 +24,10 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     /// </exception>
     public IPlugin Load(string role, string name)
     {
-        var stem = Path.Combine(folder, Checked(role), Checked(name));
-        var isAssembly = File.Exists($"{stem}.dll");
-        var path = isAssembly ? $"{stem}.dll" : $"{stem}.so";
-        if (!File.Exists(path)) throw new PluginRefused($"there is no plug-in {stem}.dll or {name}.so");
+        var pathWithoutExtension = Path.Combine(folder, ValidateName(role), ValidateName(name));
+        var isAssembly = File.Exists($"{pathWithoutExtension}.dll");
+        var path = isAssembly ? $"{pathWithoutExtension}.dll" : $"{pathWithoutExtension}.so";
+        if (!File.Exists(path)) throw new PluginRefused($"there is no plug-in {pathWithoutExtension}.dll or {name}.so");
         try
         {
             var plugin = isAssembly ? LoadAssembly(path) : LoadNative(path);
@@ -62,19 +62,19 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
             throw new PluginRefused($"{path} needs the .NET tool Ocf.Tool; the native program loads only C plug-ins");
         var bytes = PluginFile.Read(path);
         var context = new AssemblyLoadContext(path, isCollectible: true);
-        context.Resolving += (_, name) => FindTestbed(name, path);
+        context.Resolving += (_, name) => ResolveTestbedAssembly(name, path);
         var assembly = context.LoadFromStream(new MemoryStream(bytes));
-        var facts = PluginManifest.Read(bytes)
+        var manifest = PluginManifest.Read(bytes)
             ?? throw new PluginRefused($"{path} is not a plug-in: it has no [assembly: Plugin]");
-        if (facts.Level != PluginAttribute.CurrentLevel)
+        if (manifest.Level != PluginAttribute.CurrentLevel)
             throw new PluginRefused(
-                $"{path} was built for level {facts.Level} of the plug-in interface, and this program has level "
+                $"{path} was built for level {manifest.Level} of the plug-in interface, and this program has level "
                 + $"{PluginAttribute.CurrentLevel}: build it anew");
-        CheckLicense(path, facts.License);
-        var export = FindType(facts.Export, assembly, context)
-            ?? throw new PluginRefused($"{path} exports '{facts.Export}', which is no type");
-        return Activator.CreateInstance(export) as IPlugin
-            ?? throw new PluginRefused($"{path} exports {export}, which is not an IPlugin");
+        CheckLicense(path, manifest.License);
+        var exportedType = FindType(manifest.Export, assembly, context)
+            ?? throw new PluginRefused($"{path} exports '{manifest.Export}', which is no type");
+        return Activator.CreateInstance(exportedType) as IPlugin
+            ?? throw new PluginRefused($"{path} exports {exportedType}, which is not an IPlugin");
     }
 
     /// <summary>
@@ -82,13 +82,14 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     /// shared with the assembly would keep both loaded.
     /// </summary>
     private static Type? FindType(string name, Assembly plugin, AssemblyLoadContext context) => Type.GetType(
-        name, context.LoadFromAssemblyName, (named, type, _) => (named ?? plugin).GetType(type, throwOnError: true));
+        name, context.LoadFromAssemblyName,
+        (namedAssembly, type, _) => (namedAssembly ?? plugin).GetType(type, throwOnError: true));
 
     /// <summary>
     /// Resolves the testbed's libraries. A plug-in that contains code for scenarios needs them on a node too, and the
     /// node's program does not reference them.
     /// </summary>
-    private static Assembly? FindTestbed(AssemblyName name, string plugin)
+    private static Assembly? ResolveTestbedAssembly(AssemblyName name, string plugin)
     {
         if (name.Name is not ("Ocf.Scenarios" or "Ocf.Sim")) return null;
         var library = Path.Combine(AppContext.BaseDirectory, $"{name.Name}.dll");
@@ -100,7 +101,7 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     /// <summary>
     /// Returns the name if it is a path component that cannot escape the folder, and otherwise throws.
     /// </summary>
-    private static string Checked(string name)
+    private static string ValidateName(string name)
     {
         var isSafe = name.Length > 0 && name[0] != '.' && name.All(IsAllowedInName);
         if (!isSafe) throw new PluginRefused($"'{name}' cannot be the name of a plug-in");

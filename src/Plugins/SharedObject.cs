@@ -15,7 +15,7 @@ internal static partial class SharedObject
     private const int BindNow = 2;
 
     // The size of Elf64_Ehdr, and the offset of its e_shoff field.
-    private const int HeaderLength = 64, SectionsAt = 40;
+    private const int HeaderLength = 64, SectionTableOffset = 40;
 
     // Cache the libraries, because native code is never unloaded and a cluster file is read many times. Each copy stays
     // open, because dlopen() identifies a library by its path, which contains the descriptor number.
@@ -27,12 +27,12 @@ internal static partial class SharedObject
         if (bytes.Length < HeaderLength || !bytes.AsSpan().StartsWith("\u007fELF\u0002"u8))
             throw new PluginRefused($"{path} is not a 64-bit shared object; build it with: cc -shared -fPIC");
         // Reject a truncated file, because dlopen() would map its missing end and crash there.
-        if (BitConverter.ToUInt64(bytes, SectionsAt) > (ulong)bytes.Length)
+        if (BitConverter.ToUInt64(bytes, SectionTableOffset) > (ulong)bytes.Length)
             throw new PluginRefused($"{path} is truncated; copy it again");
         lock (Loaded)
         {
-            var known = Loaded.Find(each => each.Bytes.SequenceEqual(bytes)).Library;
-            return known != 0 ? known : LoadCopy(bytes);
+            var cachedLibrary = Loaded.Find(each => each.Bytes.SequenceEqual(bytes)).Library;
+            return cachedLibrary != 0 ? cachedLibrary : LoadCopy(bytes);
         }
     }
 

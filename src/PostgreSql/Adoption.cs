@@ -19,13 +19,13 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private int? Version => field ??= paths.CheckPrograms(context.Options.Version);
 
     /// <summary>Whether a rebuild, a restore or an upgrade of the data has begun and not finished.</summary>
-    private bool IsUnfinished => RebuildMark.Read(paths) is not null || ReplacementMark.Read(paths) is not null;
+    private bool HasUnfinishedData => RebuildMark.Read(paths) is not null || ReplacementMark.Read(paths) is not null;
 
     /// <summary>Whether the data directory has a database, other than a freshly created one.</summary>
-    private bool IsUsed => paths.HasData && !new DataFolder(paths).IsPristine;
+    private bool HasUsedData => paths.HasData && !new DataFolder(paths).IsPristine;
 
     /// <summary>The parameter <c>waldir</c>, or null if it is unset or <c>pg_wal</c> already points there.</summary>
-    private string? UnlinkedWal
+    private string? UnlinkedWalFolder
     {
         get
         {
@@ -43,15 +43,15 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         _ = Version;
         if (context.Options.Config is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
             throw Refusal($"{paths.Config} is missing: create it, or correct 'config'");
-        var runningData = ServerProcess.KeepersOf(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
+        var runningData = ServerProcess.FindKeepers(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
         if (runningData is not null) CheckMove(paths with { Data = runningData });
-        if (IsUnfinished) return;
+        if (HasUnfinishedData) return;
         if (paths.HasData) CheckData();
         else CheckDataFolderIsEmpty();
         // Skip a running server that has no owner: it may be a package's unused one, which shows only once it is
         // stopped.
-        if (UnlinkedWal is { } folder && IsUsed && (paths.Owner != "" || new Postmaster(paths).Id is null))
-            throw WalElsewhere(folder);
+        if (UnlinkedWalFolder is { } folder && HasUsedData && (paths.Owner != "" || new Postmaster(paths).Id is null))
+            throw WalNotLinkedError(folder);
     }
 
     /// <summary>
@@ -60,17 +60,17 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     public void CheckChange()
     {
         var options = context.Options;
-        if (options.Authority is { } file && ServerFiles.Peek(file) == "")
+        if (options.RootCertificate is { } file && ServerFiles.ReadIfAccessible(file) == "")
             throw Refusal($"'{options.User}' cannot read {file}: correct 'sslrootcert'");
-        if (options.Stanza != "" && !File.Exists(_programs.LaunchOf("pgbackrest").Path))
+        if (options.Stanza != "" && !File.Exists(_programs.CreateLaunch("pgbackrest").Path))
             throw Refusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
         CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
         // Cache a successful trial, because it takes a second and runs for every change of any parameter.
-        var tried = paths.InHome("tried");
-        var text = string.Join('\n', [options.Settings, .. options.Rules]);
-        if (text == "" || ServerFiles.Peek(tried) == text) return;
-        if (new SettingsTrial(paths).Run(TrialOfChange()) is { } fault) throw Refusal(fault);
-        if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(tried, text);
+        var lastTrialFile = paths.InHome("tried");
+        var text = string.Join('\n', [options.Settings, .. options.HbaRules]);
+        if (text == "" || ServerFiles.ReadIfAccessible(lastTrialFile) == text) return;
+        if (new SettingsTrial(paths).Run(BuildTrialSetup()) is { } fault) throw Refusal(fault);
+        if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(lastTrialFile, text);
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         if (new KeeperProcess(paths).HasProcesses)
             throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
-        ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWal is { } wal ? [wal] : []);
+        ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWalFolder is { } wal ? [wal] : []);
         ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{Version}\n");
         if (paths.Owner == "" && paths.HasData)
         {
@@ -90,26 +90,26 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
         DurableFile.Replace(paths.OwnerFile, Encoding.UTF8.GetBytes(context.Resource + "\n"));
         // Switch to manual startup. Otherwise Debian would start the server at the next boot.
-        var start = Path.Combine(paths.ConfigFolder, "start.conf");
-        if (File.Exists(start)) ServerFiles.Edit(start, text => Automatic().Replace(text, "manual"));
-        new Postmaster(paths).Stop(context.CleanStop);
-        if (UnlinkedWal is { } folder && !IsUnfinished) LinkWal(folder);
+        var startConfig = Path.Combine(paths.ConfigFolder, "start.conf");
+        if (File.Exists(startConfig)) ServerFiles.Edit(startConfig, text => AutoStartPattern().Replace(text, "manual"));
+        new Postmaster(paths).Stop(context.CleanStopTimeout);
+        if (UnlinkedWalFolder is { } folder && !HasUnfinishedData) LinkWal(folder);
     }
 
     /// <summary>
     /// Builds the setup for a trial of the new settings. A node without data gets its certificates with its first copy,
     /// so they cannot be checked there.
     /// </summary>
-    private TrialSetup TrialOfChange()
+    private TrialSetup BuildTrialSetup()
     {
-        var setup = new TrialSetup(context.Options.Settings, context.Options.Rules);
-        if (!IsUsed || IsUnfinished) return setup with { LacksCertificates = true };
-        var own = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
-        own.Check();
+        var setup = new TrialSetup(context.Options.Settings, context.Options.HbaRules);
+        if (!HasUsedData || HasUnfinishedData) return setup with { LacksCertificates = true };
+        var nodeSettings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
+        nodeSettings.Check();
         return setup with
         {
-            NodeConfig = own.Error == "" ? paths.Config : null, LacksCertificates = own.Error != "",
-            Files = OwnedFiles.OthersIn(paths.Data),
+            NodeConfig = nodeSettings.Error == "" ? paths.Config : null, LacksCertificates = nodeSettings.Error != "",
+            Files = OwnedFiles.OperatorEntriesIn(paths.Data),
         };
     }
 
@@ -119,11 +119,11 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private void CheckOverriddenSettings(List<Assignment> settings)
     {
         var standbys = context.Nodes.Length - 1;
-        if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.NumberOf(senders) < standbys)
+        if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.ParseNumber(senders) < standbys)
             throw Refusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
-        if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.NumberOf(slots) < standbys)
+        if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.ParseNumber(slots) < standbys)
             throw Refusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
-        if (settings.ValueOf("hba_file") is ['/', ..] rules && IsUsed && !File.Exists(rules))
+        if (settings.ValueOf("hba_file") is ['/', ..] rules && HasUsedData && !File.Exists(rules))
             throw Refusal($"'settings': {rules} is missing: create it, or correct hba_file");
     }
 
@@ -134,23 +134,23 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private void CheckMove(ServerPaths running)
     {
         // An upgrade, or the undoing of one, has permitted the move to this version.
-        if (ServerFiles.Peek(running.PermitFile) == $"{Version}") return;
+        if (ServerFiles.ReadIfAccessible(running.PermitFile) == $"{Version}") return;
         if (running.HasData)
         {
-            var now = ServerPaths.VersionIn(running.Data);
-            if (now != Version)
+            var runningVersion = ServerPaths.ReadVersionFile(running.Data);
+            if (runningVersion != Version)
                 throw Refusal(
-                    $"this database has version {now}: change that by 'ocf database upgrade' or 'undo-upgrade'");
+                    $"this database has version {runningVersion}: change that by 'ocf database upgrade' or 'undo-upgrade'");
         }
 
-        if (!IsUnfinished && !IsUsed)
+        if (!HasUnfinishedData && !HasUsedData)
             throw Refusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
                 + $"{running.Data}: correct 'pgdata' or 'user', or disable the resource and move its data first");
     }
 
     private void CheckDataFolderIsEmpty()
     {
-        var entry = ServerFiles.EntriesOf(paths.Data).FirstOrDefault(each => !OwnedFiles.MayPrecedeData(each));
+        var entry = ServerFiles.ListEntries(paths.Data).FirstOrDefault(each => !OwnedFiles.IsAllowedWhenEmpty(each));
         if (entry is not null)
             throw Refusal(
                 $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
@@ -158,14 +158,14 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
     private void CheckData()
     {
-        var made = ServerPaths.VersionIn(paths.Data);
-        if (made != Version)
-            throw Refusal($"{paths.Data} is of PostgreSQL {made}, and the programs of {Version}: set 'version'");
+        var dataVersion = ServerPaths.ReadVersionFile(paths.Data);
+        if (dataVersion != Version)
+            throw Refusal($"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {Version}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
             throw Refusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         if (settings.IsSaved) settings.Check();
-        if (paths.Owner == "" && IsUsed)
+        if (paths.Owner == "" && HasUsedData)
         {
             CheckConfigurationExists();
             CheckWalLevelStays();
@@ -173,9 +173,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
         // The package of a second major version is configured with the next free port. That is no error if an upgrade
         // will replace the setting, which it does even on a node that was down meanwhile.
-        var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !IsUsed);
+        var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !HasUsedData);
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
-        var port = _programs.ReadSetting("port", settings.Usable);
+        var port = _programs.ReadSetting("port", settings.UsableFile);
         if (port != context.Options.Port)
             throw Refusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
     }
@@ -199,7 +199,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// </summary>
     private void CheckWalLevelStays()
     {
-        if (!ServerFiles.Peek(paths.InData("postmaster.opts")).Contains("wal_level=logical")
+        if (!ServerFiles.ReadIfAccessible(paths.InData("postmaster.opts")).Contains("wal_level=logical")
             || ConfigurationText.Parse(context.Options.Settings).Any(line => line.Sets("wal_level"))
             || _programs.ReadSetting("wal_level", paths.Config) == "logical")
             return;
@@ -212,7 +212,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// </summary>
     private void LinkWal(string folder)
     {
-        if (IsUsed) throw WalElsewhere(folder);
+        if (HasUsedData) throw WalNotLinkedError(folder);
         if (Disks.IsFolder(paths.Wal))
         {
             _programs.Run("cp", "-a", "--backup=numbered", $"{paths.Wal}/.", folder);
@@ -225,11 +225,11 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         Disks.Sync(paths.Data);
     }
 
-    private AgentException WalElsewhere(string folder) => Refusal(
+    private AgentException WalNotLinkedError(string folder) => Refusal(
         $"{paths.Wal} does not lead to {folder}: stop this copy, move its WAL there and link it, or remove 'waldir'");
 
     private static AgentException Refusal(string message) => new(AgentError.InvalidHere, message);
 
     [GeneratedRegex(@"^[ \t]*auto\b", RegexOptions.Multiline)]
-    private static partial Regex Automatic();
+    private static partial Regex AutoStartPattern();
 }

@@ -13,7 +13,7 @@ namespace Ocf.PostgreSql;
 /// <param name="wake">Called on any thread when something has changed.</param>
 internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The last write of each key, with the <see cref="Stopwatch"/> timestamp at which it was sent.</summary>
     private readonly Dictionary<string, (Task Sent, string Value, ulong? Revision, long At)> _writes = [];
@@ -29,19 +29,19 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <summary>
     /// The position from which the standbys must keep WAL. See <see cref="ReplicationSlots.AdvanceOnPrimary"/>.
     /// </summary>
-    public string KeptFrom { get; private set; } = "";
+    public string KeepWalFrom { get; private set; } = "";
 
     /// <summary>The primary's <see cref="ArchivedRange"/>.</summary>
     public string Archived { get; private set; } = "";
 
     /// <summary>The primary's <see cref="SettingsSurvey.Digest"/>.</summary>
-    public string Settings { get; private set; } = "";
+    public string SettingsDigest { get; private set; } = "";
 
     /// <summary>
     /// The key prefix for this resource's private entries. Only administrators can read them, and unlike attributes
     /// they appear in no status, alert or report.
     /// </summary>
-    private string Own => $"{ClusterEntry.PostgreSql}{resource}/";
+    private string PrivatePrefix => $"{ClusterEntry.PostgreSql}{resource}/";
 
     /// <summary>
     /// Reports a copy as stopped, so that an election need not wait for it. This is best effort, because a stop must
@@ -49,23 +49,23 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// </summary>
     public static async Task ReportDownAsync(Cluster cluster, string key)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
-        if (await cluster.State.GetAsync(key, limit.Token) is not { } entry
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        if (await cluster.State.GetAsync(key, timeout.Token) is not { } entry
             || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { } report)
             return;
-        await cluster.State.TrySetAsync(key, report.AfterStop().ToText(), entry.Revision, limit.Token);
+        await cluster.State.TrySetAsync(key, report.AfterStop().ToText(), entry.Revision, timeout.Token);
     }
 
     /// <summary>Starts the background watches, which run until the process ends.</summary>
-    public void Begin()
+    public void StartWatching()
     {
         _ = RepeatAsync(WatchStateAsync);
-        _ = RepeatAsync(WatchOwnAsync);
+        _ = RepeatAsync(WatchPrivateEntriesAsync);
         _ = RepeatAsync(async () =>
         {
-            await foreach (var now in cluster.WatchMembershipAsync())
+            await foreach (var membership in cluster.WatchMembershipAsync())
             {
-                Membership = now;
+                Membership = membership;
                 wake();
             }
         });
@@ -81,7 +81,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         {
             if (!last.Sent.IsCompleted) return false;
             var isSameWrite = last.Value == value && last.Revision == revision;
-            if (isSameWrite && Stopwatch.GetElapsedTime(last.At) < Pause) return false;
+            if (isSameWrite && Stopwatch.GetElapsedTime(last.At) < RetryDelay) return false;
         }
 
         Task sent = revision is { } expected
@@ -94,19 +94,19 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         return true;
     }
 
-    public void NoteArchived(string range)
+    public void PublishArchivedRange(string range)
     {
-        if (range != Archived) TryWrite(Own + ClusterEntry.Archived, range);
+        if (range != Archived) TryWrite(PrivatePrefix + ClusterEntry.Archived, range);
     }
 
-    public void NoteSettings(string digest)
+    public void PublishSettingsDigest(string digest)
     {
-        if (digest != Settings) TryWrite(Own + "settings", digest);
+        if (digest != SettingsDigest) TryWrite(PrivatePrefix + "settings", digest);
     }
 
-    public void KeepFrom(string position)
+    public void PublishKeepWalFrom(string position)
     {
-        if (position != KeptFrom) TryWrite(Own + ClusterEntry.KeptFrom, position);
+        if (position != KeepWalFrom) TryWrite(PrivatePrefix + ClusterEntry.KeptFrom, position);
     }
 
     /// <summary>Runs the watch forever, and restarts it after a pause whenever it ends or fails.</summary>
@@ -115,7 +115,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         while (true)
         {
             await watch().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await Task.Delay(Pause);
+            await Task.Delay(RetryDelay);
         }
     }
 
@@ -129,17 +129,18 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         {
             var none = CancellationToken.None;
             using var connection = await cluster.WaitForNodeAsync(none);
-            var current = await cluster.State.GetRevisionAsync(none);
+            var committedRevision = await cluster.State.GetRevisionAsync(none);
             var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), none);
             var state = DatabaseState.In(listed[0].Generation);
-            await connection.AskAsync(new ReadState(
+            await connection.SendAsync(new ReadState(
                 DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
-            while (await connection.ReadAsync(none) is { Answer: StateTold response } && response.Revision >= current)
+            while (await connection.ReadAsync(none) is { Answer: StateTold response }
+                && response.Revision >= committedRevision)
             {
                 // Start over if the whole state is replaced, because it may belong to another generation.
                 if (response.IsWhole && State is not null) return;
                 foreach (var entry in response.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
-                foreach (var gone in response.Gone) state = state.With(gone.Key, null, revision: 0);
+                foreach (var removed in response.Gone) state = state.With(removed.Key, null, revision: 0);
                 if (response.IsMore) continue;
                 State = state;
                 wake();
@@ -152,21 +153,22 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     }
 
     /// <summary>Watches the private entries, and creates the replication password if it is missing.</summary>
-    private async Task WatchOwnAsync()
+    private async Task WatchPrivateEntriesAsync()
     {
-        var key = Own + "password";
-        await foreach (var update in cluster.State.WatchAsync(Own))
+        var passwordKey = PrivatePrefix + "password";
+        await foreach (var update in cluster.State.WatchAsync(PrivatePrefix))
         {
-            var password = update.Entries.FirstOrDefault(each => each.Key == key)?.Value;
+            var password = update.Entries.FirstOrDefault(each => each.Key == passwordKey)?.Value;
             if (password is not null) Login = new ReplicationLogin(password);
-            else if (update.IsWhole || update.Removed.Contains(key))
-                await cluster.State.TrySetAsync(key, ReplicationLogin.NewPassword(), revision: 0);
-            KeptFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeptFrom;
+            else if (update.IsWhole || update.Removed.Contains(passwordKey))
+                await cluster.State.TrySetAsync(passwordKey, ReplicationLogin.NewPassword(), revision: 0);
+            KeepWalFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeepWalFrom;
             Archived = ValueOf(ClusterEntry.Archived) ?? Archived;
-            Settings = ValueOf("settings") ?? Settings;
+            SettingsDigest = ValueOf("settings") ?? SettingsDigest;
             wake();
 
-            string? ValueOf(string name) => update.Entries.FirstOrDefault(each => each.Key == Own + name)?.Value;
+            string? ValueOf(string name) =>
+                update.Entries.FirstOrDefault(each => each.Key == PrivatePrefix + name)?.Value;
         }
     }
 }

@@ -14,10 +14,10 @@ namespace Ocf.PostgreSql;
 internal sealed class Keeper : IDisposable
 {
     /// <summary>The longest wait between two rounds.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxPollDelay = TimeSpan.FromMilliseconds(250);
 
     /// <summary>How long after a step a server that has nothing to replay is expected to accept sessions.</summary>
-    private static readonly TimeSpan OpenTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StartupGrace = TimeSpan.FromSeconds(1);
 
     private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
@@ -56,10 +56,10 @@ internal sealed class Keeper : IDisposable
     /// <summary>Runs the keeper process. Returns only if the instance has failed.</summary>
     public static int Run()
     {
-        var context = CopyContext.OfProcess();
+        var context = CopyContext.FromEnvironment();
         if (context.Self is not { } self) return (int)AgentError.InvalidHere;
         Libc.NameThread("ocf-postgresql");
-        var user = ServiceUser.Become(context.Options.User);
+        var user = ServiceUser.SwitchTo(context.Options.User);
         var paths = ServerPaths.Find(context);
         var process = new KeeperProcess(paths);
         var cluster = new Cluster(context.NodeSocket) { Dial = user.DialAsync };
@@ -96,7 +96,7 @@ internal sealed class Keeper : IDisposable
 
     private void Loop()
     {
-        _cluster.Begin();
+        _cluster.StartWatching();
         _goal.Listen();
         var sinceRound = Stopwatch.StartNew();
         while (true)
@@ -110,8 +110,8 @@ internal sealed class Keeper : IDisposable
             catch (Exception fault) when (IsIoError(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
             {
                 // An administrator may have ended the session. If the server has ended, the next round finds that.
-                Log(fault.Message);
-                Thread.Sleep(Pause);
+                LogFaultIfChanged(fault.Message);
+                Thread.Sleep(MaxPollDelay);
             }
         }
     }
@@ -131,9 +131,9 @@ internal sealed class Keeper : IDisposable
         var state = _login is null ? null : _cluster.State;
         var members = _cluster.Membership.Members;
         if (state is not null) ApplyClusterState(state);
-        var before = _reloads;
+        var previousReloads = _reloads;
         _reloads = _goal.Reloads;
-        if (_reloads != before) _upkeep.IsDue = true;
+        if (_reloads != previousReloads) _upkeep.IsDue = true;
         var (local, details) = Observe();
         var context = _goal.Context;
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
@@ -146,11 +146,12 @@ internal sealed class Keeper : IDisposable
         };
         var isPublished = Publish(input);
         var step = CopyRules.Decide(_election.AddTo(input));
-        if (isPublished) _goal.Published = _reloads;
+        if (isPublished) _goal.PublishedReloads = _reloads;
         // Log only after reporting, because the log may be on the disk that hangs.
-        if (isPublished || state is null) Log(local.Fault);
+        if (isPublished || state is null) LogFaultIfChanged(local.Fault);
         // A server with nothing to replay opens either within moments, or only once it streams or is promoted.
-        var isStarting = local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < OpenTime);
+        var isStarting =
+            local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < StartupGrace);
         if (!_isSettled && isPublished && !isStarting && step is not CopyStep.Start)
         {
             _isSettled = true;
@@ -174,7 +175,7 @@ internal sealed class Keeper : IDisposable
     {
         const int minMilliseconds = 5;
         var milliseconds = _sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4);
-        return TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, minMilliseconds, Pause.TotalMilliseconds));
+        return TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, minMilliseconds, MaxPollDelay.TotalMilliseconds));
     }
 
     /// <summary>Applies the parts of the replicated state that need no decision by the rules.</summary>
@@ -183,9 +184,9 @@ internal sealed class Keeper : IDisposable
         var record = state.Record;
         _copy.Procedures.Follow(record);
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
-        var hasSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
+        var hasFailoverSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
-        _server.Successors = hasSlots ? FindSuccessors(record) : null;
+        _server.Successors = hasFailoverSlots ? FindSuccessors(record) : null;
     }
 
     /// <summary>Returns the standbys that could take over from this node; none unless it is the primary.</summary>
@@ -202,7 +203,7 @@ internal sealed class Keeper : IDisposable
     {
         var (local, details) = _copy.Observe();
         // Skip periodic maintenance while a primary's disk is stalled, because it would block this loop too.
-        if (local.Server != ServerState.Primary || details.Stall < Pause)
+        if (local.Server != ServerState.Primary || details.Stall < MaxPollDelay)
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
         if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
@@ -232,7 +233,7 @@ internal sealed class Keeper : IDisposable
                 _cluster.TryWrite(DatabaseKeys.Record(_resource), record.ToText(), input.State?.Revision ?? 0);
                 return false;
             case CopyStep.Check when input.Local.Upstream is { } node:
-                _copy.Check(ServerOn(node, input), input.Local.Position);
+                _copy.StartUpstreamCheck(ServerOn(node, input), input.Local.Position);
                 return false;
             // Changed parameters may have changed the connection string.
             case CopyStep.Wait when input is { Details.IsAttached: true, Local.Upstream: { } node }
@@ -241,7 +242,7 @@ internal sealed class Keeper : IDisposable
                 return false;
             case CopyStep.Wait:
             case CopyStep.Start or CopyStep.Resume or CopyStep.Replace when _server.IsArchiving:
-            case CopyStep.Rewind or CopyStep.Copy or CopyStep.Fetch when _copy.IsPausing:
+            case CopyStep.Rewind or CopyStep.Copy or CopyStep.Fetch when _copy.IsBackingOff:
                 return false;
             default:
                 ServerLog.Write(step, _goal.Context);
@@ -259,22 +260,22 @@ internal sealed class Keeper : IDisposable
             {
                 case CopyStep.Create: _copy.Create(); break;
                 case CopyStep.Start: _copy.Start(record.Procedure?.Round ?? 0); break;
-                case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStop); break;
+                case CopyStep.Stop: _copy.Stop(_goal.Context.CleanStopTimeout); break;
                 case CopyStep.Kill: _copy.Kill(); break;
-                case CopyStep.Renew: _copy.Renew(); break;
+                case CopyStep.Renew: _copy.RenewId(); break;
                 case CopyStep.Follow(var node): _copy.Follow(node); break;
                 case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(Source(node)); break;
                 case CopyStep.Reject reject: _copy.Reject(reject, input.Local.Position); break;
                 case CopyStep.Detach: _copy.Detach(); break;
-                case CopyStep.Rewind(var node): _copy.Begin(CopyJob.Rewind, node, Source(node)); break;
+                case CopyStep.Rewind(var node): _copy.StartRebuild(CopyJob.Rewind, node, Source(node)); break;
                 case CopyStep.Copy(var node, var isFromBackup):
-                    _copy.Begin(CopyJob.Copy, node, Source(node), isFromBackup, record.Former?.Place);
+                    _copy.StartRebuild(CopyJob.Copy, node, Source(node), isFromBackup, record.Former?.Place);
                     break;
-                case CopyStep.Fetch(var node): _copy.Fetch(Source(node), input.Local.Position); break;
+                case CopyStep.Fetch(var node): _copy.StartFetch(Source(node), input.Local.Position); break;
                 case CopyStep.Examine(var procedure):
-                    _copy.Procedures.Examine(Describe(procedure), input.Local.Server == ServerState.Primary);
+                    _copy.Procedures.StartCheck(Describe(procedure), input.Local.Server == ServerState.Primary);
                     break;
-                case CopyStep.Replace(var procedure): _copy.Replace(Describe(procedure)); break;
+                case CopyStep.Replace(var procedure): _copy.StartReplacement(Describe(procedure)); break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.Decline(input.Attempt); break;
@@ -324,7 +325,7 @@ internal sealed class Keeper : IDisposable
         return new UpstreamServer(connection, system);
     }
 
-    private void Log(string fault)
+    private void LogFaultIfChanged(string fault)
     {
         if (fault != "" && fault != _loggedFault) ServerLog.Write(fault);
         _loggedFault = fault;

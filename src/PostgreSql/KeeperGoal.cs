@@ -11,7 +11,7 @@ namespace Ocf.PostgreSql;
 /// Receives the resource agent's actions (start, promote, demote, reload, monitor) on the keeper's socket, and holds
 /// the goal that they set for the keeper. Each action blocks on its own thread until the keeper has reached that goal.
 /// </summary>
-internal sealed class KeeperGoal(CopyContext first, Action wake)
+internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
 {
     /// <summary>How long a start waits at most for a server that is replaying WAL, which may take hours.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
@@ -23,7 +23,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     private static readonly TimeSpan RoundTimeout = ManagedServer.Timeout * 1.5;
 
     private readonly object _gate = new();
-    private readonly Stopwatch _age = new(), _sinceRound = new();
+    private readonly Stopwatch _attemptAge = new(), _sinceRound = new();
 
     /// <summary>The random id of the promotion that is requested or has succeeded; zero if there is none.</summary>
     private ulong _attempt;
@@ -31,10 +31,10 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     private int _reloads;
 
     /// <summary>What the keeper saw at the beginning of its last round.</summary>
-    private (ulong Attempt, ServerState Server, bool IsSettled) _round;
+    private (ulong Attempt, ServerState Server, bool IsSettled) _lastRound;
 
     /// <summary>The context that the last action sent.</summary>
-    public CopyContext Context { get; private set; } = first;
+    public CopyContext Context { get; private set; } = initialContext;
 
     /// <summary>The timeout of the last promotion.</summary>
     public TimeSpan PromotionTimeout { get; private set; } = TimeSpan.MaxValue;
@@ -43,7 +43,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     public int Reloads => Volatile.Read(ref _reloads);
 
     /// <summary>The latest value of <c>Reloads</c> whose effect has been reported to the cluster.</summary>
-    public int Published { get; set; }
+    public int PublishedReloads { get; set; }
 
     /// <summary>Serves the actions until the process ends.</summary>
     public void Listen()
@@ -64,16 +64,16 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     {
         lock (_gate)
         {
-            _round = (_attempt, server, isSettled);
+            _lastRound = (_attempt, server, isSettled);
             _sinceRound.Restart();
             System.Threading.Monitor.PulseAll(_gate);
-            return (_attempt, _age.Elapsed);
+            return (_attempt, _attemptAge.Elapsed);
         }
     }
 
     public void OnPromoted()
     {
-        lock (_gate) _age.Restart();
+        lock (_gate) _attemptAge.Restart();
     }
 
     /// <summary>Ends that promotion attempt as failed, unless it has already ended.</summary>
@@ -94,37 +94,37 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     }
 
     /// <summary>Reads an action's name and environment variables, and replies with the action's exit code.</summary>
-    private int Serve(NetworkStream action)
+    private int Serve(NetworkStream connection)
     {
-        var words = new BinaryReader(action).ReadString().Split('\0');
+        var words = new BinaryReader(connection).ReadString().Split('\0');
         int code;
         lock (_gate)
         {
             // Ignore invalid parameters, so that a monitor that has them does not stop a working server.
             if (new CopyContext(words[1..]) is { Self: not null, Options.AreValid: true } context) Context = context;
-            code = Answer(words[0], action.Socket);
+            code = HandleAction(words[0], connection.Socket);
         }
 
-        action.WriteByte((byte)code);
+        connection.WriteByte((byte)code);
         return code;
     }
 
     /// <summary>Performs the action and returns its exit code. The caller holds the lock.</summary>
-    private int Answer(string action, Socket caller)
+    private int HandleAction(string action, Socket caller)
     {
-        var seemsHung = _attempt != 0 && _round.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout;
+        var seemsHung = _attempt != 0 && _lastRound.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout;
         // Wait briefly for a round before reporting a hang, in case the machine was only suspended.
-        if (seemsHung && !System.Threading.Monitor.Wait(_gate, StartTimeout)) return KeeperProcess.Hangs;
+        if (seemsHung && !System.Threading.Monitor.Wait(_gate, StartTimeout)) return KeeperProcess.HungReply;
         switch (action)
         {
             case "start":
                 var waited = Stopwatch.StartNew();
-                WaitUntil(() => _round.IsSettled || waited.Elapsed > StartTimeout);
+                WaitUntil(() => _lastRound.IsSettled || waited.Elapsed > StartTimeout);
                 return 0;
             case "reload":
-                var own = Interlocked.Increment(ref _reloads);
-                var sinceThen = Stopwatch.StartNew();
-                WaitUntil(() => Published >= own || sinceThen.Elapsed > StartTimeout);
+                var reloadNumber = Interlocked.Increment(ref _reloads);
+                var sinceReload = Stopwatch.StartNew();
+                WaitUntil(() => PublishedReloads >= reloadNumber || sinceReload.Elapsed > StartTimeout);
                 return 0;
             case "promote":
                 return TryPromote(caller) ? 0 : DatabaseSettings.Declined;
@@ -144,21 +144,21 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     /// </summary>
     private bool TryPromote(Socket caller)
     {
-        if (_attempt == 0) _age.Restart();
+        if (_attempt == 0) _attemptAge.Restart();
         PromotionTimeout = Context.ActionTimeout;
         if (_attempt == 0) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
-        var own = _attempt;
+        var ownAttempt = _attempt;
         // The caller sends nothing more, so its socket becomes readable only when it is closed.
-        WaitUntil(() => _attempt != own || HasWon() || caller.Poll(0, SelectMode.SelectRead));
-        if (!HasWon()) Decline(own);
+        WaitUntil(() => _attempt != ownAttempt || HasWon() || caller.Poll(0, SelectMode.SelectRead));
+        if (!HasWon()) Decline(ownAttempt);
         // After a failed attempt, wait until the keeper has seen that and runs no primary.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);
-        return _attempt == own;
+        return _attempt == ownAttempt;
 
-        bool HasWon() => (_round.Attempt, _round.Server) == (own, ServerState.Primary);
+        bool HasWon() => (_lastRound.Attempt, _lastRound.Server) == (ownAttempt, ServerState.Primary);
     }
 
-    private bool MayBePrimary => _round.Attempt != 0 || _round.Server == ServerState.Primary;
+    private bool MayBePrimary => _lastRound.Attempt != 0 || _lastRound.Server == ServerState.Primary;
 
     private void WaitUntil(Func<bool> isReached)
     {

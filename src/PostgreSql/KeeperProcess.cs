@@ -19,7 +19,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     public const string SocketName = "keeper.sock";
 
     /// <summary>The reply of a keeper whose loop no longer observes its primary.</summary>
-    public const int Hangs = byte.MaxValue;
+    public const int HungReply = byte.MaxValue;
 
     public string LockFile => paths.InHome("keeper.pid");
 
@@ -31,9 +31,9 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         get
         {
-            if (!IsLockUsable) return ServerProcess.KeepersOf(paths.Owner).ContainsValue(paths.Data);
-            using var held = TryLock();
-            return held is null;
+            if (!IsLockUsable) return ServerProcess.FindKeepers(paths.Owner).ContainsValue(paths.Data);
+            using var lockHandle = TryLock();
+            return lockHandle is null;
         }
     }
 
@@ -53,33 +53,34 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// <summary>
     /// Spawns the keeper. Call this as the agent's original user, so that the keeper can connect to the node.
     /// </summary>
-    /// <param name="held">The lock from <see cref="Reserve"/>, which the keeper inherits.</param>
-    public void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
+    /// <param name="lockHandle">The lock from <see cref="AcquireLock"/>, which the keeper inherits.</param>
+    public void Start(string resource, SafeFileHandle log, SafeFileHandle lockHandle)
     {
-        using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
-        var launch = Launch.Of(
+        using var devNull = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
+        var launch = Launch.ForCommand(
             [AgentCommands.Program, Argument, resource, paths.Data], ("DOTNET_EnableDiagnostics", "0"),
             ("DOTNET_GCgen0size", "400000"));
-        if (Spawn.Detached(launch, NumberOf(nothing), NumberOf(log), NumberOf(log), NumberOf(held)) < 0)
+        if (Spawn.StartDetached(launch, GetDescriptorNumber(devNull), GetDescriptorNumber(log),
+            GetDescriptorNumber(log), GetDescriptorNumber(lockHandle)) < 0)
             throw new IOException($"{launch.Path} cannot be run");
     }
 
     /// <summary>
     /// Acquires the lock on behalf of the next keeper, so that a stop waits for that keeper even before it has run.
     /// </summary>
-    public SafeFileHandle Reserve()
+    public SafeFileHandle AcquireLock()
     {
         if (!IsLockUsable) File.Delete(LockFile);
         File.AppendAllText(LockFile, "");
-        var held = TryLock() ?? throw new IOException($"another agent uses {paths.Data}");
-        RandomAccess.SetLength(held, 0);
+        var lockHandle = TryLock() ?? throw new IOException($"another agent uses {paths.Data}");
+        RandomAccess.SetLength(lockHandle, 0);
         File.Delete(FailureFile);
-        return held;
+        return lockHandle;
     }
 
     /// <summary>Sends an action to the keeper, and waits for its reply.</summary>
     /// <returns>The exit code for that action; null if no keeper answers.</returns>
-    public int? Ask(string action, CopyContext context)
+    public int? SendAction(string action, CopyContext context)
     {
         try
         {
@@ -90,7 +91,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
             new BinaryWriter(stream).Write(string.Join('\0', [action, .. context.Variables]));
             return stream.ReadByte() switch
             {
-                Hangs =>
+                HungReply =>
                     throw new AgentException(AgentError.Failed, $"the agent hangs: check the disk of {paths.Home}"),
                 var code => code < 0 ? null : code,
             };
@@ -110,8 +111,8 @@ internal sealed class KeeperProcess(ServerPaths paths)
         while (HasProcesses)
         {
             // The id of the keeper's session is its own process id.
-            var session = ServerOptions.NumberOf(ServerFiles.Peek(LockFile).Trim()) ?? FindKeeperId();
-            var members = ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id);
+            var session = ServerOptions.ParseNumber(ServerFiles.ReadIfAccessible(LockFile).Trim()) ?? FindKeeperId();
+            var members = ProcessEntry.ListAll().Where(each => each.Session == session).Select(each => each.Id);
             ProcessEntry.Signal(members, ProcessEntry.Kill);
             Thread.Sleep(5);
         }
@@ -119,14 +120,14 @@ internal sealed class KeeperProcess(ServerPaths paths)
 
     /// <summary>Searches the running processes for the keeper of this data directory; null if there is none.</summary>
     private int? FindKeeperId() =>
-        ServerProcess.KeepersOf(paths.Owner).Where(each => each.Value == paths.Data).Max(each => (int?)each.Key);
+        ServerProcess.FindKeepers(paths.Owner).Where(each => each.Value == paths.Data).Max(each => (int?)each.Key);
 
     /// <summary>Locks the pid file and returns its handle; null if another process holds the lock.</summary>
     private SafeFileHandle? TryLock()
     {
         var file = Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec);
         if (file < 0) throw new IOException($"{LockFile} cannot be opened");
-        if (Libc.TryLockByte(file, at: 0)) return new SafeFileHandle(file, ownsHandle: true);
+        if (Libc.TryLockByte(file, offset: 0)) return new SafeFileHandle(file, ownsHandle: true);
         _ = Libc.Close(file);
         return null;
     }

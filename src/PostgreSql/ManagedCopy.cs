@@ -14,16 +14,16 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>The number of fetch attempts, so that a brief archive outage does not force a new copy.</summary>
     private const int FetchAttempts = 4;
 
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
-    private readonly int _version = ServerPaths.VersionIn(paths.Home) ?? 0;
+    private readonly int _version = ServerPaths.ReadVersionFile(paths.Home) ?? 0;
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly OriginNote _origin = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
     private DataFolder _data = new(paths);
 
     /// <summary>The state of the data when it was last inspected on disk.</summary>
-    private LocalCopy _stored = LocalCopy.Empty;
+    private LocalCopy _onDisk = LocalCopy.Empty;
 
     private StandbyRole? _standby;
     private PrimaryRole? _primary;
@@ -38,9 +38,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>The end of this copy's WAL and the LSN at which it left the upstream's history, if it has.</summary>
     private (WalPosition End, ulong Fork)? _divergence;
 
-    private TimeSpan _pause;
+    private TimeSpan _retryDelay;
     private int _kills, _failedFetches;
-    private ulong _startedIn;
+    private ulong _startRound;
 
     /// <summary>The cached value of <see cref="LocalCopy.CanResume"/>; null if it must be computed again.</summary>
     private bool? _canResume;
@@ -54,7 +54,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public bool MayLowerLimits { get; set; } = true;
 
     /// <summary>Whether a job has failed recently, so that the next one must wait.</summary>
-    public bool IsPausing => _sinceFailure.Elapsed < _pause;
+    public bool IsBackingOff => _sinceFailure.Elapsed < _retryDelay;
 
     /// <summary>Collects the results of finished jobs, and returns the current state of the copy.</summary>
     public (LocalCopy Copy, CopyDetails Details) Observe()
@@ -87,7 +87,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
-            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startedIn, Origin = _origin.Origin,
+            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startRound, Origin = _origin.Origin,
         };
         details = details with
         {
@@ -100,27 +100,27 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void Create()
     {
         _origin.Write(CopyOrigin.Created);
-        new RebuildJob(paths, server, self, new NewData(paths, server, CancellationToken.None)).Create();
+        new RebuildJob(paths, server, self, new DataJobSteps(paths, server, CancellationToken.None)).Create();
         _canResume = null;
     }
 
-    public void Renew() => _data.RenewId();
+    public void RenewId() => _data.RenewId();
 
     /// <summary>Starts the server as a standby without an upstream.</summary>
     /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
     public void Start(ulong round)
     {
         Detach();
-        _startedIn = round;
-        _wal.ForgetTimelinesAfter(_data.End?.Target);
+        _startRound = round;
+        _wal.DeleteTimelinesAfter(_data.End?.TargetTimeline);
         _standby = new StandbyRole(paths, server, _data.End);
         server.Start();
     }
 
-    public void Stop(TimeSpan cleanly)
+    public void Stop(TimeSpan cleanStopTimeout)
     {
         Detach();
-        server.ShutDown(cleanly);
+        server.ShutDown(cleanStopTimeout);
         _primary = null;
         _data = new DataFolder(paths);
         _canResume = null;
@@ -145,7 +145,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _divergence = null;
     }
 
-    public void Check(UpstreamServer upstream, WalPosition end)
+    public void StartUpstreamCheck(UpstreamServer upstream, WalPosition end)
     {
         EndCheck();
         _check = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
@@ -156,10 +156,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         EndCheck();
         _checkFault = "";
         _hasStreamed = false;
-        server.Attach(upstream.StreamFor(new(self, _stored.Id)));
+        server.Attach(upstream.StreamingConnectionFor(new(self, _onDisk.Id)));
     }
 
-    public void Reattach(UpstreamServer upstream) => server.Reattach(upstream.StreamFor(new(self, _stored.Id)));
+    public void Reattach(UpstreamServer upstream) =>
+        server.Reattach(upstream.StreamingConnectionFor(new(self, _onDisk.Id)));
 
     /// <summary>Records why this copy cannot follow its upstream.</summary>
     public void Reject(CopyStep.Reject step, WalPosition end)
@@ -184,56 +185,57 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     /// <summary>Starts a background job that rewinds this copy or replaces it with a new one.</summary>
     /// <param name="previous">Where the database ran before its last upgrade.</param>
-    public void Begin(
+    public void StartRebuild(
         CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? previous = null)
     {
         Detach();
-        var isWhole = _stored.Data == CopyData.Whole;
+        var isWhole = _onDisk.Data == CopyData.Whole;
         var divergence = _divergence;
-        var isOnlyBehind = isWhole && divergence is null && _stored.System == source.System;
+        var isMerelyOutdated = isWhole && divergence is null && _onDisk.System == source.System;
         if (isWhole) _data.RenewId();
         _upstream = node;
         _failedFetches = 0;
         // If the copy has not streamed by the time of the next copy job, the backup was of no use.
         _hasTriedBackup |= isFromBackup;
-        _job = Run(kind, work =>
+        _job = RunJob(kind, work =>
         {
-            if (previous is not null) UpgradeJob.CarryLate(paths, server, previous);
+            if (previous is not null) UpgradeJob.CarryOverMissedUpgrade(paths, server, previous);
             var steps = new RebuildJob(paths, server, self, work);
             try
             {
                 if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
-                else steps.Copy(source, isOnlyBehind, isFromBackup);
+                else steps.Copy(source, isMerelyOutdated, isFromBackup);
             }
             catch (IOException) when (!work.Cancellation.IsCancellationRequested)
             {
                 // This write is safe: the keeper reads the field only after it has seen the job end.
-                if (steps.IsHopeless) _obstacle = FollowObstacle.WalMissing;
+                if (steps.NeedsNewCopy) _obstacle = FollowObstacle.WalMissing;
                 throw;
             }
         });
     }
 
     /// <summary>Starts a background job that fetches the WAL after that position from the archive.</summary>
-    public void Fetch(UpstreamServer upstream, WalPosition end)
+    public void StartFetch(UpstreamServer upstream, WalPosition end)
     {
         EndCheck();
-        _fetch = Run(CopyJob.Fetch, work =>
+        _fetch = RunJob(CopyJob.Fetch, work =>
         {
             var source = new RepairSource(paths, upstream, work.Cancellation);
             source.CheckIsPrimary();
-            new WalFetch(paths, server.Context.Options, source, work.Cancellation).Run(end.Lsn, isNeeded: true);
+            new WalFetch(paths, server.Context.Options, source, work.Cancellation)
+                .Run(end.Lsn, forcesFirstSegment: true);
         });
     }
 
     /// <summary>Starts the background job of a restore or an upgrade.</summary>
-    public void Replace(ProcedureFacts facts)
+    public void StartReplacement(ProcedureFacts facts)
     {
         Detach();
         Procedures.EndCheck();
         var kind = facts.Procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _job = Start(kind, work => Procedures.PlanReplacement(facts, work));
-        Procedures.Watch(facts.Procedure.Round, _job.Work);
+        Procedures.TrackWork(facts.Procedure.Round, _job.Work);
     }
 
     /// <summary>Ends a replacement, by keeping the new data or by putting the previous data back.</summary>
@@ -256,7 +258,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         server.TryApply();
         _wal.SkipTimelines(end.Timeline, timeline);
         server.Promote();
-        var history = _wal.HistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
+        var history = _wal.ReadHistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
         // The new timeline must have the expected number, and must contain all WAL that the standby had.
         if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
             throw new IOException($"the server has not begun timeline {timeline} at {CopyWords.Lsn(end.Lsn)}");
@@ -271,7 +273,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         server.Resume(rule);
-        _primary = new PrimaryRole(server, _wal.HistoryUpTo(_stored.Position with { Lsn = ulong.MaxValue }));
+        _primary = new PrimaryRole(server, _wal.ReadHistoryUpTo(_onDisk.Position with { Lsn = ulong.MaxValue }));
         _obstacle = default;
         _jobFault = "";
     }
@@ -297,7 +299,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             if (error != "") return $"its configuration does not load, so fix this: {error}";
             if (server.IgnoresReloads)
                 return $"the server does not reload its settings: fix the error that {paths.Log} names";
-            var refusal = server.Sessions.Refusal;
+            var refusal = server.Sessions.RefusalReason;
             return refusal != "" ? $"it admits no session: {refusal}" : "";
         }
     }
@@ -311,25 +313,26 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private (LocalCopy, CopyDetails) ObserveData()
     {
-        _stored = _data.Observe();
-        if (_stored.Data == CopyData.Whole)
-            _canResume ??= _data.IsAtRest && (_data.HasUnloggedRows || (MayLowerLimits && server.WouldRaiseLimits()));
+        _onDisk = _data.Observe();
+        if (_onDisk.Data == CopyData.Whole)
+            _canResume ??=
+                _data.IsCleanlyShutDown && (_data.HasUnloggedRows || (MayLowerLimits && server.WouldRaiseLimits()));
         return (
-            _stored with { CanResume = _stored.Data == CopyData.Whole && _canResume == true },
+            _onDisk with { CanResume = _onDisk.Data == CopyData.Whole && _canResume == true },
             new CopyDetails { TornBytes = _data.End?.TornBytes ?? 0, Replacement = ReplacementMark.Read(paths)?.Data });
     }
 
     private (LocalCopy, CopyDetails) ObserveServer()
     {
         // A server keeps running for a minute on deleted files, and must not count as a copy meanwhile.
-        if (_data.Id != _stored.Id) throw new ServerEnded($"{paths.Data} was removed or replaced under the server");
-        if (_data.ObserveLoss(_primary is not null) is { } incomplete) return (incomplete, new CopyDetails());
+        if (_data.Id != _onDisk.Id) throw new ServerEnded($"{paths.Data} was removed or replaced under the server");
+        if (_data.DetectMissingFolder(_primary is not null) is { } incomplete) return (incomplete, new CopyDetails());
         if (server.IsReady()) server.Sessions.Probe();
-        if (server.Sessions.Refusal != "") server.KeepRules();
+        if (server.Sessions.RefusalReason != "") server.EnsureHbaRules();
         var isApplied = TryApply(out var fault);
-        var copy = _stored with { Fault = fault };
+        var copy = _onDisk with { Fault = fault };
         if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
-        _standby ??= new StandbyRole(paths, server, stored: null);
+        _standby ??= new StandbyRole(paths, server, endAtStart: null);
         return (_standby.Observe(copy, isFetching: _fetch is not null), _standby.Details);
     }
 
@@ -352,13 +355,13 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
-    private RunningJob Run(CopyJob kind, Action<NewData> steps) => Start(kind, work => () => steps(work));
+    private RunningJob RunJob(CopyJob kind, Action<DataJobSteps> steps) => Start(kind, work => () => steps(work));
 
     /// <param name="plan">Runs on this thread, and returns what is to run in the background.</param>
-    private RunningJob Start(CopyJob kind, Func<NewData, Action> plan)
+    private RunningJob Start(CopyJob kind, Func<DataJobSteps, Action> plan)
     {
         var cancellation = new CancellationTokenSource();
-        var data = new NewData(paths, server, cancellation.Token);
+        var data = new DataJobSteps(paths, server, cancellation.Token);
         return new RunningJob(kind, data, Background.Run(plan(data), wake), cancellation);
     }
 
@@ -375,17 +378,17 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         {
             _obstacle = FollowObstacle.None;
             _divergence = null;
-            _pause = TimeSpan.Zero;
+            _retryDelay = TimeSpan.Zero;
             _jobFault = "";
         }
         else
         {
-            if (cancellation.IsCancellationRequested) Procedures.Watch(round: 0, work: null);
+            if (cancellation.IsCancellationRequested) Procedures.TrackWork(round: 0, work: null);
             else OnFailed(job);
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
         }
 
-        _stored = _data.Observe();
+        _onDisk = _data.Observe();
     }
 
     private void EndFetch()
@@ -398,7 +401,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (job.Work.IsCompletedSuccessfully)
         {
             _failedFetches = 0;
-            _pause = TimeSpan.Zero;
+            _retryDelay = TimeSpan.Zero;
             _jobFault = "";
         }
         else if (!cancellation.IsCancellationRequested)
@@ -411,11 +414,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Records the job's error, and doubles the delay before the next job.</summary>
     private void OnFailed(RunningJob job)
     {
-        var what = job.Kind.ToString().ToLowerInvariant();
-        _jobFault = $"the last {what} has failed: {job.Work.Exception?.InnerException?.Message}";
-        _pause = TimeSpan.FromTicks(Math.Clamp(_pause.Ticks * 2, TimeSpan.TicksPerSecond, LongestPause.Ticks));
+        var jobName = job.Kind.ToString().ToLowerInvariant();
+        _jobFault = $"the last {jobName} has failed: {job.Work.Exception?.InnerException?.Message}";
+        _retryDelay =
+            TimeSpan.FromTicks(Math.Clamp(_retryDelay.Ticks * 2, TimeSpan.TicksPerSecond, MaxRetryDelay.Ticks));
         _sinceFailure.Restart();
     }
 
-    private sealed record RunningJob(CopyJob Kind, NewData Data, Task Work, CancellationTokenSource Cancellation);
+    private sealed record RunningJob(CopyJob Kind, DataJobSteps Data, Task Work, CancellationTokenSource Cancellation);
 }

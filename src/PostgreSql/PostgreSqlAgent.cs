@@ -25,39 +25,40 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
 {
     private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly CopyContext _context = CopyContext.OfProcess();
+    private readonly CopyContext _context = CopyContext.FromEnvironment();
 
     internal override string Name => "postgresql";
 
     public Task ReloadAsync(AgentContext context)
     {
         CheckParameters();
-        return AsUser(paths => Ask(paths, "reload"));
+        return RunAsServerUser(paths => SendToKeeper(paths, "reload"));
     }
 
     /// <summary>
     /// Adds promote and demote, and extends validate-all. The agent does not implement <see cref="IPromotableAgent"/>,
     /// because the manager derives the promotion scores from the keepers' reports.
     /// </summary>
-    internal override OrderedDictionary<string, Func<AgentContext, Task>> Actions() => new(base.Actions())
-    {
-        ["promote"] = _ => AsUser(Promote),
-        ["demote"] = _ => AsUser(Demote),
-        ["validate-all"] = async context =>
+    internal override OrderedDictionary<string, Func<AgentContext, Task>> GetActionHandlers() =>
+        new(base.GetActionHandlers())
         {
-            await base.Actions()["validate-all"](context);
-            await AsUser(paths =>
+            ["promote"] = _ => RunAsServerUser(Promote),
+            ["demote"] = _ => RunAsServerUser(Demote),
+            ["validate-all"] = async context =>
             {
-                new Adoption(paths, _context).CheckChange();
-                return paths;
-            });
-        },
-    };
+                await base.GetActionHandlers()["validate-all"](context);
+                await RunAsServerUser(paths =>
+                {
+                    new Adoption(paths, _context).CheckChange();
+                    return paths;
+                });
+            },
+        };
 
     protected override Task ValidateAsync(AgentContext context)
     {
         CheckParameters();
-        return AsUser(paths =>
+        return RunAsServerUser(paths =>
         {
             new Adoption(paths, _context).Check();
             return paths;
@@ -69,22 +70,22 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         if (_context is not { Self: not null, NodeSocket: not null })
             throw new AgentException(
                 AgentError.InvalidHere, "the agent runs only under a node that is among its 'nodes', and not remote");
-        var (keeper, log, held) = await AsUser(paths =>
+        var (keeper, log, lockHandle) = await RunAsServerUser(paths =>
         {
             new Adoption(paths, _context).TakeOver();
             var process = new KeeperProcess(paths);
-            return (process, new Postmaster(paths).OpenLog(), process.Reserve());
+            return (process, new Postmaster(paths).OpenLog(), process.AcquireLock());
         });
         // The keeper is spawned as the agent's original user, so that it can connect to the node.
         using (log)
-        using (held)
-            keeper.Begin(_context.Resource, log, held);
-        await AsUser(paths =>
+        using (lockHandle)
+            keeper.Start(_context.Resource, log, lockHandle);
+        await RunAsServerUser(paths =>
         {
             // Wait until the keeper answers on its socket, or has exited.
             Postmaster.WaitFor(
-                () => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, TimeSpan.MaxValue);
-            return Ask(paths, "start");
+                () => !keeper.HasProcesses || keeper.SendAction("monitor", _context) is not null, TimeSpan.MaxValue);
+            return SendToKeeper(paths, "start");
         });
     }
 
@@ -96,7 +97,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             var keeper = new KeeperProcess(paths);
             keeper.Kill();
             // Use a short timeout if the keeper has failed: its server may hang, and the failover waits for this stop.
-            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
+            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStopTimeout);
             hung = new Postmaster(paths).FindHung();
             RemoveLimits(paths);
             return InstanceState.Stopped;
@@ -111,15 +112,15 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     protected override Task<InstanceState> MonitorAsync(AgentContext context) => IfAdoptedAsync(paths =>
     {
         var keeper = new KeeperProcess(paths);
-        if (keeper.Ask("monitor", _context) is { } state) return (InstanceState)state;
-        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw FailureOf(paths);
+        if (keeper.SendAction("monitor", _context) is { } state) return (InstanceState)state;
+        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw KeeperFailure(paths);
         if (_context.IsRecurring && File.Exists(keeper.FailureFile))
-            Console.Error.WriteLine(AgentRun.ReasonPrefix + FailureOf(paths).Message);
+            Console.Error.WriteLine(AgentRun.ReasonPrefix + KeeperFailure(paths).Message);
         return InstanceState.Stopped;
     });
 
     /// <summary>Returns the error for a keeper that does not answer, with the reason it left behind, if any.</summary>
-    private static AgentException FailureOf(ServerPaths paths)
+    private static AgentException KeeperFailure(ServerPaths paths)
     {
         var reason = ServerFiles.Read(new KeeperProcess(paths).FailureFile);
         if (reason == "") reason = $"the agent's process ocf-postgresql does not run; see {paths.Log}";
@@ -144,14 +145,14 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
 
     private void CheckParameters()
     {
-        _context.Options.Check();
+        _context.Options.Validate();
         DatabaseSettings.Read(_context.Parameter, out var fault);
         if (fault is var (_, message)) throw new AgentException(AgentError.NotConfigured, message);
     }
 
     private int Promote(ServerPaths paths)
     {
-        var code = Ask(paths, "promote");
+        var code = SendToKeeper(paths, "promote");
         if (code != 0)
             throw new AgentException((AgentError)code, "this copy cannot show yet that it has all committed data");
         return 0;
@@ -170,26 +171,26 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             Console.Error.WriteLine($"no checkpoint before the demotion: {fault.Message}");
         }
 
-        return Ask(paths, "demote");
+        return SendToKeeper(paths, "demote");
     }
 
-    private int Ask(ServerPaths paths, string action) =>
-        new KeeperProcess(paths).Ask(action, _context) ?? throw FailureOf(paths);
+    private int SendToKeeper(ServerPaths paths, string action) =>
+        new KeeperProcess(paths).SendAction(action, _context) ?? throw KeeperFailure(paths);
 
     /// <summary>
     /// Runs the action only if the agent has taken over this server, and otherwise reports the resource as stopped.
     /// Parameters that lead to no folder also count as stopped: nothing can have been started with them, and a failed
     /// stop would get the node fenced.
     /// </summary>
-    private async Task<InstanceState> IfAdoptedAsync(Func<ServerPaths, InstanceState> act)
+    private async Task<InstanceState> IfAdoptedAsync(Func<ServerPaths, InstanceState> operation)
     {
         try
         {
-            return await AsUser(paths =>
+            return await RunAsServerUser(paths =>
             {
                 var isAdopted =
                     paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource;
-                return isAdopted ? act(paths) : InstanceState.Stopped;
+                return isAdopted ? operation(paths) : InstanceState.Stopped;
             });
         }
         catch (AgentException fault) when (fault.Error != AgentError.Failed)
@@ -199,12 +200,12 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     }
 
     /// <summary>Runs the action synchronously as the server's user, and turns an I/O error into a failure.</summary>
-    private Task<T> AsUser<T>(Func<ServerPaths, T> act)
+    private Task<T> RunAsServerUser<T>(Func<ServerPaths, T> operation)
     {
-        using var user = ServiceUser.Become(_context.Options.User);
+        using var user = ServiceUser.SwitchTo(_context.Options.User);
         try
         {
-            return Task.FromResult(act(ServerPaths.Find(_context)));
+            return Task.FromResult(operation(ServerPaths.Find(_context)));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

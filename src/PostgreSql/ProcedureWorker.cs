@@ -17,9 +17,9 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromMinutes(30);
 
     /// <summary>The latest check or job, and the round of the procedure for which it was started.</summary>
-    private (ulong Round, Task Work)? _last;
+    private (ulong Round, Task Work)? _lastWork;
 
-    private CancellationTokenSource? _check;
+    private CancellationTokenSource? _checkCancellation;
 
     /// <summary>The text last written to the permit file; null before the first write.</summary>
     private string? _permit;
@@ -34,45 +34,45 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         get
         {
-            if (_last is not { } last) return null;
-            var failure = last.Work.IsCompleted ? FailureOf(last.Work.Exception?.InnerException) : null;
+            if (_lastWork is not { } last) return null;
+            var failure = last.Work.IsCompleted ? DescribeFailure(last.Work.Exception?.InnerException) : null;
             return new ProcedureWork(last.Round, failure);
         }
     }
 
     /// <summary>Starts the background check of whether the procedure can succeed on this node.</summary>
-    public void Examine(ProcedureFacts facts, bool isPrimary)
+    public void StartCheck(ProcedureFacts facts, bool isPrimary)
     {
         EndCheck();
         var procedure = facts.Procedure;
         // Only an upgrade, or the undoing of one, names the place of another version.
         var isRestore = procedure.Goal.Place is null;
-        _check = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
-        var work = new NewData(paths, server, _check.Token);
+        _checkCancellation = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
+        var work = new DataJobSteps(paths, server, _checkCancellation.Token);
         server.IsInspected = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
-        if (server.IsInspected) server.KeepRules();
-        var restore = isRestore ? RestoreFor(facts, work) : null;
-        _last = (procedure.Round, Background.Run(Check, wake));
+        if (server.IsInspected) server.EnsureHbaRules();
+        var restore = isRestore ? CreateRestoreJob(facts, work) : null;
+        _lastWork = (procedure.Round, Background.Run(Check, wake));
 
         void Check()
         {
             var upgrade = new UpgradeJob(paths, server, work, facts.Record, procedure);
             if (procedure.Goal.Place is not { } place) restore?.Check(isPrimary);
             else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(place, isPrimary);
-            else upgrade.CheckWayBack(place, self);
+            else upgrade.CheckUndo(place, self);
         }
     }
 
     /// <summary>Returns the upgrade or restore job to run in the stage <see cref="DatabaseStage.Working"/>.</summary>
-    public Action PlanReplacement(ProcedureFacts facts, NewData work) => facts.Procedure.From is { } from
+    public Action PlanReplacement(ProcedureFacts facts, DataJobSteps work) => facts.Procedure.From is { } from
         ? () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(from)
-        : RestoreFor(facts, work).Run;
+        : CreateRestoreJob(facts, work).Run;
 
     /// <summary>Records the task whose outcome is reported for that round.</summary>
     /// <param name="work">
     /// Null if the task was cancelled, which is neither a success nor a failure of the procedure.
     /// </param>
-    public void Watch(ulong round, Task? work) => _last = work is null ? null : (round, work);
+    public void TrackWork(ulong round, Task? work) => _lastWork = work is null ? null : (round, work);
 
     /// <summary>
     /// Follows the procedure in the database record: cancels a check that nobody waits for, deletes files that a
@@ -81,7 +81,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     public void Follow(DatabaseRecord record)
     {
         var procedure = record.Procedure;
-        if (_check is not null && procedure?.Round != _last?.Round) EndCheck();
+        if (_checkCancellation is not null && procedure?.Round != _lastWork?.Round) EndCheck();
         var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
         var isWorkRunning = Work is { Failure: null };
         if (_restore is not null && !isRestoring && !isWorkRunning) DiscardRestore();
@@ -99,16 +99,16 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
 
     public void EndCheck()
     {
-        if (_check is null) return;
-        _check.Cancel();
-        if (_last is var (_, work)) Task.WaitAny([work], Postmaster.KillTimeout);
-        _check.Dispose();
-        _check = null;
-        _last = null;
+        if (_checkCancellation is null) return;
+        _checkCancellation.Cancel();
+        if (_lastWork is var (_, work)) Task.WaitAny([work], Postmaster.KillTimeout);
+        _checkCancellation.Dispose();
+        _checkCancellation = null;
+        _lastWork = null;
         server.IsInspected = false;
     }
 
-    private RestoreJob RestoreFor(ProcedureFacts facts, NewData work)
+    private RestoreJob CreateRestoreJob(ProcedureFacts facts, DataJobSteps work)
     {
         if (_restore?.Procedure != facts.Procedure.Id) DiscardRestore();
         var files = _restore?.Files ?? new RestorePreparation(paths, _cleanUp);
@@ -132,7 +132,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     }
 
     /// <summary>Returns the failure as a message for the cluster; empty for success.</summary>
-    private string FailureOf(Exception? fault)
+    private string DescribeFailure(Exception? fault)
     {
         if (fault is null) return "";
         var reason = fault is OperationCanceledException ? "the check does not end" : fault.Message;

@@ -13,16 +13,16 @@ namespace Ocf.PostgreSql;
 internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self, Action wake)
     : IDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
     private readonly WalArchive _archive = new(paths);
     private readonly ArchiveOwnership _ownership = new(paths, server);
-    private ServerState _last;
+    private ServerState _lastServerState;
     private DiskRoom _lastRoom;
 
     /// <summary>The digest of the primary's settings as of the last round, to compare this copy's with.</summary>
-    private string _compared = "";
+    private string _primarySettingsDigest = "";
 
     /// <summary>The warnings and errors of the last run; empty if there are none.</summary>
     public string Fault { get; private set; } = "";
@@ -44,13 +44,14 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var hasStartedOrOpened = _last < ServerState.Standby && local.Server > _last;
-        var isNew = IsDue || _ownership.HasPendingResult || _compared != cluster.Settings || hasStartedOrOpened;
+        var hasStartedOrOpened = _lastServerState < ServerState.Standby && local.Server > _lastServerState;
+        var mustRunNow = IsDue || _ownership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
+            || hasStartedOrOpened;
         // Drop the differences that this copy found as a standby against the primary that it now replaces.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
-        _last = local.Server;
-        _compared = cluster.Settings;
+        _lastServerState = local.Server;
+        _primarySettingsDigest = cluster.SettingsDigest;
         IsDue = false;
         if (local.Server == ServerState.Down)
         {
@@ -60,14 +61,14 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
             return;
         }
 
-        if (!isNew && _sinceRun.Elapsed < Pause) return;
-        Try(() =>
+        if (!mustRunNow && _sinceRun.Elapsed < Interval) return;
+        RunRecordingFault(() =>
         {
             new Postmaster(paths).RotateLog();
-            server.KeepRules();
+            server.EnsureHbaRules();
             Fault = local.Server == ServerState.Starting ? "" : RunInSession(local, context, login);
         });
-        Try(() => MeasureRoom(local.Server == ServerState.Primary));
+        RunRecordingFault(() => MeasureDiskSpace(local.Server == ServerState.Primary));
         _sinceRun.Restart();
     }
 
@@ -75,10 +76,10 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// Creates the slots and the role that a new primary needs before standbys can follow it. The periodic maintenance
     /// may not have done so, because the server may have admitted no session until now.
     /// </summary>
-    public void AdmitStandbys(CopyContext context, ReplicationLogin? login) => Try(() =>
+    public void AdmitStandbys(CopyContext context, ReplicationLogin? login) => RunRecordingFault(() =>
     {
-        new ReplicationSlots(server.Query, self).KeepFor(context.NodesWhere(_ => true));
-        login?.KeepRole(server.Query);
+        new ReplicationSlots(server.Query, self).EnsureSlotsFor(context.NodesWhere(_ => true));
+        login?.EnsureRole(server.Query);
     });
 
     /// <summary>Cancels the background work on the archive. A later run starts it again.</summary>
@@ -92,7 +93,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// Measures the free disk space. A primary's disk counts as full only on the second consecutive check: a query
     /// whose temporary files fill the disk fails and frees them, which must not cause a failover.
     /// </summary>
-    private void MeasureRoom(bool isPrimary)
+    private void MeasureDiskSpace(bool isPrimary)
     {
         var (room, warning) = Disks.MeasureRoom(paths);
         var isFirstTimeFull = room == DiskRoom.Full && _lastRoom != DiskRoom.Full;
@@ -101,11 +102,11 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         Fault = ServerWarnings.Join(warning, Fault);
     }
 
-    private void Try(Action chores)
+    private void RunRecordingFault(Action action)
     {
         try
         {
-            chores();
+            action();
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -117,27 +118,27 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private string RunInSession(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
         var isPrimary = local.Server == ServerState.Primary;
-        Func<string, List<string[]>> query = isPrimary ? server.Query : server.Sessions.QueryBriefly;
+        Func<string, List<string[]>> query = isPrimary ? server.Query : server.Sessions.QueryWithShortTimeout;
         var slots = new ReplicationSlots(query, self);
-        slots.KeepFor(context.NodesWhere(_ => true));
-        if (local.IsStreaming) slots.AdvanceOnStandby(WalText.LsnOf(cluster.KeptFrom));
+        slots.EnsureSlotsFor(context.NodesWhere(_ => true));
+        if (local.IsStreaming) slots.AdvanceOnStandby(WalText.ParseLsn(cluster.KeepWalFrom));
         var members = context.NodesWhere(name => cluster.Membership.Members.Any(each => each.Name == name));
         var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
-        if (isPrimary) login?.KeepRole(query, access.NeedsSuperuser(query));
-        access.KeepLostAndFound(isPrimary);
+        if (isPrimary) login?.EnsureRole(query, access.NeedsSuperuser(query));
+        access.HideOrRestoreLostAndFound(isPrimary);
         var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
         {
-            var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _archive.KeptFrom;
-            cluster.KeepFrom(slots.AdvanceOnPrimary(neededByArchive));
+            var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _archive.RetainFromLsn;
+            cluster.PublishKeepWalFrom(slots.AdvanceOnPrimary(neededByArchive));
         }
 
-        ServerLimits.NoteForBackups(paths, query);
+        ServerLimits.WriteNoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
         var settings = new SettingsSurvey(query, paths, server.OwnSettings.CommonFile);
         Facts = ReadFacts(query, local, settings);
         var serverWarnings = new ServerWarnings(query, context, isPrimary).Find();
-        var overrideWarning = settings.Overridden is { } name
+        var overrideWarning = settings.OverriddenSetting is { } name
             ? $"ALTER SYSTEM overrides {name} of the cluster file: run ALTER SYSTEM RESET {name} on this copy"
             : null;
         return ServerWarnings.Join(archiveFault, serverWarnings, overrideWarning);
@@ -154,7 +155,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         if (server.HoldsArchiving) return isPrimary ? _ownership.Fault : null;
         var reader = context.Settings.HasArchive ? new ArchiveTool(paths, context.Options) : null;
         _archive.Advance(query, local, cluster.Archived, reader);
-        if (isPrimary) cluster.NoteArchived($"{_archive.Range}");
+        if (isPrimary) cluster.PublishArchivedRange($"{_archive.Range}");
         return _archive.Fault;
     }
 
@@ -162,16 +163,16 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         var isPrimary = local.Server == ServerState.Primary;
         var slots = new LogicalSlots(query, isPrimary);
-        if (isPrimary) cluster.NoteSettings(settings.Digest);
+        if (isPrimary) cluster.PublishSettingsDigest(settings.Digest);
         if (local.IsStreaming) slots.DropOutdated(cluster.State?.Serving?.Copy.Slots ?? []);
         return new ServerFacts(
-            First(settings.Pending, ServerFacts.MaxSettings),
-            First(isPrimary ? [] : settings.DifferFrom(_compared), ServerFacts.MaxSettings),
-            First(slots.Usable, ServerFacts.MaxSlots), server.HasNewPrograms, settings.LowersLimits,
-            slots.HasFailoverSlots, _archive.Unarchived);
+            FitIntoReport(settings.PendingRestart, ServerFacts.MaxSettings),
+            FitIntoReport(isPrimary ? [] : settings.FindDifferences(_primarySettingsDigest), ServerFacts.MaxSettings),
+            FitIntoReport(slots.Usable, ServerFacts.MaxSlots), server.HasNewPrograms, settings.LowersLimits,
+            slots.HasFailoverSlots, _archive.UnarchivedCount);
 
         // The name of an extension's setting may be longer than a report allows.
-        static string[] First(IEnumerable<string> names, int count) =>
+        static string[] FitIntoReport(IEnumerable<string> names, int count) =>
             [.. names.Where(each => each.Length <= ServerFacts.MaxName && Ascii.IsValid(each)).Take(count)];
     }
 }

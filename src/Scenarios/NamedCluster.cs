@@ -82,9 +82,9 @@ internal static class NamedCluster
     {
         YamlMapping mapping => $"{{{string.Join(", ", mapping.Entries.Select(Flow))}}}",
         YamlSequence list => $"[{string.Join(", ", list.Items.Select(Flow))}]",
-        YamlScalar { IsNull: false } scalar => YamlWriter.TextOf(scalar),
+        YamlScalar { IsNull: false } scalar => YamlWriter.FormatScalar(scalar),
         _ => "null",
     };
 
-    private static string Flow(YamlEntry entry) => $"{YamlWriter.TextOf(entry.Key)}: {Flow(entry.Value)}";
+    private static string Flow(YamlEntry entry) => $"{YamlWriter.FormatScalar(entry.Key)}: {Flow(entry.Value)}";
 }

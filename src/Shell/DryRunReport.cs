@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 internal sealed class DryRunReport
 {
     /// <summary>Whether the command would change anything. Null for a command that always does.</summary>
-    public bool? Changes { get; set; }
+    public bool? WouldChange { get; set; }
 
     public List<PreviewStep> Steps { get; } = [];
 
@@ -23,7 +23,7 @@ internal sealed class DryRunReport
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();
-        json.WriteBoolean("changed", Changes != false && Refusals.Count == 0);
+        json.WriteBoolean("changed", WouldChange != false && Refusals.Count == 0);
         WriteArray("refusals", Refusals, each => json.WriteStringValue(each));
         WriteArray("steps", Steps, each =>
         {

@@ -66,7 +66,7 @@ internal static class ExitCode
     public const int Interrupted = 130;
 
     /// <summary>Returns the exit code for a failed call to a node, or null for any other exception.</summary>
-    public static int? Of(Exception fault) => fault switch
+    public static int? FromException(Exception fault) => fault switch
     {
         NodeUnavailableException => NotConnected,
         RequestRefusedException { IsForbidden: true } => Forbidden,

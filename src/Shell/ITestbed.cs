@@ -18,5 +18,5 @@ internal interface ITestbed
     string? CheckScenario(byte[] bytes, string path, Terminal terminal);
 
     /// <summary>Reads the cluster configuration from a scenario file. Returns null if the file has errors.</summary>
-    ClusterConfiguration? ClusterOf(byte[] bytes, string path);
+    ClusterConfiguration? ReadScenarioCluster(byte[] bytes, string path);
 }

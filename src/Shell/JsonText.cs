@@ -11,8 +11,9 @@ internal static class JsonText
     public static JsonWriterOptions Options { get; } =
         new() { Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static JsonWriterOptions OneLine { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    public static JsonWriterOptions SingleLineOptions { get; } =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Converts a duration to a number of seconds, without losing precision.</summary>
-    public static decimal Seconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerSecond;
+    public static decimal ToSeconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerSecond;
 }

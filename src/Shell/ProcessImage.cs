@@ -8,7 +8,7 @@ internal static partial class ProcessImage
     /// <summary>
     /// The command that starts this program: its own executable, or <c>dotnet</c> followed by its assembly.
     /// </summary>
-    public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
+    public static string[] SelfCommand => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
         ? [path]
         : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
 
@@ -16,7 +16,7 @@ internal static partial class ProcessImage
     /// Sets an environment variable for the next program through libc. The runtime's own method changes only a managed
     /// copy.
     /// </summary>
-    public static void Export(string name, string value)
+    public static void ExportVariable(string name, string value)
     {
         if (SetVariable(name, value, overwrite: 1) != 0) throw new OutOfMemoryException();
     }

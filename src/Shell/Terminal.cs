@@ -17,10 +17,10 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     public TextReader Input { get => field ??= Console.In; init; }
 
     /// <summary>Whether <see cref="Output"/> is an interactive terminal.</summary>
-    public bool OutputIsLive { get; init; }
+    public bool IsOutputInteractive { get; init; }
 
     /// <summary>Whether <see cref="Error"/> is an interactive terminal.</summary>
-    public bool ErrorIsLive { get; init; }
+    public bool IsErrorInteractive { get; init; }
 
     /// <summary>Returns the width of the screen. It is called only for a stream that is a terminal.</summary>
     public Func<int> Columns { get; init; } = () => LineWrapping.DefaultColumns;
@@ -28,7 +28,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>
     /// Whether the command may ask for confirmation: the session is interactive, and <c>--yes</c> was not given.
     /// </summary>
-    public bool MayAsk { get; set; }
+    public bool MayPrompt { get; set; }
 
     public DryRunReport DryRun { get; set; } = new();
 
@@ -46,11 +46,11 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>The command line that the user typed, in the form for the audit trail.</summary>
     public string Command { get; set; } = "";
 
-    public string Good(string text) => Paint(text, GreenCode);
+    public string ColorSuccess(string text) => Colorize(text, GreenCode);
 
-    public string Bad(string text) => Paint(text, RedCode);
+    public string ColorFailure(string text) => Colorize(text, RedCode);
 
-    public string Dim(string text) => Paint(text, DimCode);
+    public string Dim(string text) => Colorize(text, DimCode);
 
     /// <summary>
     /// Turns on word wrapping for the streams that are terminals. Lines written to a pipe stay whole.
@@ -58,8 +58,9 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <param name="isOutputProse">False if the output is data, which a user may want to copy.</param>
     public void WrapLines(bool isOutputProse)
     {
-        if (ErrorIsLive && Error is not WrappingWriter) Error = new WrappingWriter(Error, Columns);
-        if (OutputIsLive && isOutputProse && Output is not WrappingWriter) Output = new WrappingWriter(Output, Columns);
+        if (IsErrorInteractive && Error is not WrappingWriter) Error = new WrappingWriter(Error, Columns);
+        if (IsOutputInteractive && isOutputProse && Output is not WrappingWriter)
+            Output = new WrappingWriter(Output, Columns);
     }
 
     /// <summary>Prints the UTF-8 text that a callback writes to a stream, such as JSON or XML, unwrapped.</summary>
@@ -71,21 +72,21 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     }
 
     /// <summary>Creates a terminal for this process's own standard streams.</summary>
-    public static Terminal OfProcess(ITestbed? testbed = null)
+    public static Terminal FromConsole(ITestbed? testbed = null)
     {
-        var capable = Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");
-        var live = capable && !Console.IsOutputRedirected;
+        var supportsEscapes = Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");
+        var isOutputInteractive = supportsEscapes && !Console.IsOutputRedirected;
         return new Terminal(Console.Out, Console.Error)
         {
             Testbed = testbed,
-            OutputIsLive = live,
+            IsOutputInteractive = isOutputInteractive,
             Columns = () => Console.WindowWidth is > 0 and var width ? width : LineWrapping.DefaultColumns,
-            MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
-            ErrorIsLive = capable && !Console.IsErrorRedirected,
+            MayPrompt = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
+            IsErrorInteractive = supportsEscapes && !Console.IsErrorRedirected,
             ProgressLogInterval = TimeSpan.FromSeconds(30),
-            UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),
+            UseColor = isOutputInteractive && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),
         };
     }
 
-    private string Paint(string text, int code) => UseColor ? $"\e[{code}m{text}\e[0m" : text;
+    private string Colorize(string text, int code) => UseColor ? $"\e[{code}m{text}\e[0m" : text;
 }

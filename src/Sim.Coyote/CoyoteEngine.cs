@@ -31,14 +31,14 @@ public static class CoyoteEngine
             .WithTestingIterations(schedules)
             .WithMaxSchedulingSteps(MaxSteps, MaxSteps)
             .WithPartiallyControlledConcurrencyAllowed();
-        using var engine = TestingEngine.Create(configuration, (Action)Schedule);
+        using var engine = TestingEngine.Create(configuration, (Action)RunIteration);
         engine.SetLogger(new TextWriterLogger(TextWriter.Null, VerbosityLevel.None));
         engine.Run();
         failure?.Throw();
         if (engine.TestReport.InternalErrors.Count > 0)
             throw new InvalidOperationException($"Coyote: {engine.TestReport.InternalErrors.First()}");
 
-        void Schedule()
+        void RunIteration()
         {
             try
             {

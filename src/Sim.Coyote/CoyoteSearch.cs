@@ -45,7 +45,7 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
 
     public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run)
     {
-        return new Exploration(this, seed, RunIteration).Run();
+        return new CoyoteExploration(this, seed, RunIteration).Run();
 
         Failure? RunIteration(Operations operations)
         {
@@ -60,14 +60,14 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
     /// <summary>Runs a test once for each sequence of its choices, depth first. The test judges its own runs.</summary>
     /// <param name="test">The test. It receives a function that, given n, chooses a number from 0 to n - 1.</param>
     /// <returns>True if every sequence has been tried.</returns>
-    internal static bool Exhaust(Action<Func<int, int>> test)
+    internal static bool RunExhaustively(Action<Func<int, int>> test)
     {
         var search = new CoyoteSearch(slot: default)
         {
             Scheduler = CoyoteScheduler.DepthFirst,
             Iterations = int.MaxValue,
         };
-        return new Exploration(search, seed: 0, operations =>
+        return new CoyoteExploration(search, seed: 0, operations =>
         {
             test(operations.Pick);
             return null;

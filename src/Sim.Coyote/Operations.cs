@@ -26,11 +26,11 @@ internal sealed class Operations(bool isExhaustive)
     private Move? _move;
 
     // The number of operations that have been created, but have not begun to run.
-    private int _starting;
+    private int _startingCount;
 
     /// <summary>Enables the lanes of these inputs. Each lane delivers its own inputs in order.</summary>
     /// <returns>The ids of the inputs, in the order in which Coyote has scheduled their delivery.</returns>
-    public Queue<long> Race(List<DueInput> inputs)
+    public Queue<long> ScheduleInputs(List<DueInput> inputs)
     {
         foreach (var input in inputs)
             if (!_lanes.ContainsKey(input.Lane))
@@ -61,7 +61,7 @@ internal sealed class Operations(bool isExhaustive)
     /// </summary>
     public int Pick(int count)
     {
-        if (isExhaustive) return Bisect(count);
+        if (isExhaustive) return PickByBisection(count);
         var picked = Generator.Create().NextInteger(count);
         if (_move is not { } move) return picked;
         // End the current move's operation, and wait until it has run for the last time.
@@ -75,7 +75,7 @@ internal sealed class Operations(bool isExhaustive)
     /// <summary>
     /// Chooses by binary search over scheduling decisions, because each decision costs several thread switches.
     /// </summary>
-    private int Bisect(int count)
+    private int PickByBisection(int count)
     {
         var low = 0;
         var high = count;
@@ -93,7 +93,7 @@ internal sealed class Operations(bool isExhaustive)
     {
         var waiting = new Queue<long>();
         _lanes[lane] = waiting;
-        Start(() =>
+        StartOperation(() =>
         {
             // Coyote interrupts this loop at the end of the iteration.
             while (true)
@@ -109,7 +109,7 @@ internal sealed class Operations(bool isExhaustive)
     private Move StartMove()
     {
         var move = new Move();
-        Start(() =>
+        StartOperation(() =>
         {
             while (!move.IsOver)
             {
@@ -122,18 +122,18 @@ internal sealed class Operations(bool isExhaustive)
     }
 
     /// <summary>Runs a new operation up to its first wait, without a choice for Coyote.</summary>
-    private void Start(Action body)
+    private void StartOperation(Action body)
     {
-        _starting++;
+        _startingCount++;
         var thread = ControlledThread.Create(() =>
         {
-            _starting--;
+            _startingCount--;
             body();
         });
         SchedulingPoint.Suppress();
         ControlledThread.Start(thread);
         SchedulingPoint.Resume();
-        Operation.PauseUntil(() => _starting == 0);
+        Operation.PauseUntil(() => _startingCount == 0);
     }
 
     /// <summary>The flags by which the root operation controls the operation of the fault budget's next move.</summary>

@@ -17,7 +17,7 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
         if (mayStartRace && IsRace(due))
         {
             window.OnRace(now);
-            _scheduled = operations.Race([.. due.TakeWhile(input => input.Node == due[0].Node)]);
+            _scheduled = operations.ScheduleInputs([.. due.TakeWhile(input => input.Node == due[0].Node)]);
         }
 
         // Skip inputs that are no longer due, because a fault between two inputs may have removed the second.
@@ -31,13 +31,13 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
     /// <summary>Whether the first node's inputs come from several lanes, and at least one is not routine.</summary>
     private static bool IsRace(IReadOnlyList<DueInput> due)
     {
-        var hasRival = false;
-        var isRoutine = true;
+        var hasSeveralLanes = false;
+        var areAllRoutine = true;
         for (var i = 0; i < due.Count && due[i].Node == due[0].Node; i++)
         {
-            hasRival = hasRival || due[i].Lane != due[0].Lane;
-            isRoutine = isRoutine && due[i].IsRoutine;
+            hasSeveralLanes = hasSeveralLanes || due[i].Lane != due[0].Lane;
+            areAllRoutine = areAllRoutine && due[i].IsRoutine;
         }
-        return hasRival && !isRoutine;
+        return hasSeveralLanes && !areAllRoutine;
     }
 }

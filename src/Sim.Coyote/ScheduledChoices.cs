@@ -9,22 +9,22 @@ namespace Ocf.Sim.Coyote;
 internal sealed class ScheduledChoices(IChoices seeded, Operations operations, RaceWindow window) : IChoices
 {
     // The streams that decide whether the budget makes a move now, and those that decide which move it makes.
-    private readonly List<int> _moments = [];
-    private readonly List<int> _moves = [];
+    private readonly List<int> _momentStreams = [];
+    private readonly List<int> _moveStreams = [];
 
     public int Open(string domain, string owner)
     {
         var stream = seeded.Open(domain, owner);
-        if (domain == FaultBudget.MomentDomain) _moments.Add(stream);
-        if (domain == FaultBudget.MoveDomain) _moves.Add(stream);
+        if (domain == FaultBudget.MomentDomain) _momentStreams.Add(stream);
+        if (domain == FaultBudget.MoveDomain) _moveStreams.Add(stream);
         return stream;
     }
 
     public long Choose(int stream, long count)
     {
-        if (!_moments.Contains(stream) && !_moves.Contains(stream)) return seeded.Choose(stream, count);
+        if (!_momentStreams.Contains(stream) && !_moveStreams.Contains(stream)) return seeded.Choose(stream, count);
         window.OnChoice();
-        if (_moves.Contains(stream)) return operations.Pick((int)count);
+        if (_moveStreams.Contains(stream)) return operations.Pick((int)count);
 
         // In a moment stream, the highest choice means that a move follows.
         return operations.MoveComesFirst() ? count - 1 : 0;

@@ -4,14 +4,14 @@ namespace Ocf.StandIns;
 /// Identifies the resource agent that called a stand-in tool, from its environment variables. All values are null for
 /// any other caller.
 /// </summary>
-internal sealed class AgentCaller(Func<string, string?> variable)
+internal sealed class AgentCaller(Func<string, string?> getVariable)
 {
-    public string? Resource => variable("OCF_RESOURCE_INSTANCE");
+    public string? Resource => getVariable("OCF_RESOURCE_INSTANCE");
 
-    public string? Node => Meta("on_node");
+    public string? Node => GetMetaAttribute("on_node");
 
-    public string? Action => Meta("name");
+    public string? Action => GetMetaAttribute("name");
 
     /// <summary>Returns a meta attribute of the agent's action, or null if it is not set.</summary>
-    public string? Meta(string name) => variable($"OCF_RESKEY_CRM_meta_{name.Replace('-', '_')}");
+    public string? GetMetaAttribute(string name) => getVariable($"OCF_RESKEY_CRM_meta_{name.Replace('-', '_')}");
 }

@@ -10,13 +10,13 @@ namespace Ocf.StandIns;
 /// which resource agents read and write node attributes, promotion scores and cluster options.
 /// </summary>
 internal sealed class AttributeTools(
-    ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken limit)
+    ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken cancellation)
 {
     /// <summary>
     /// The name prefixes of cluster properties that the CIB may omit. Writing one is rejected, because as an agent's
     /// option it would have no effect.
     /// </summary>
-    private static readonly string[] UnlistedProperties =
+    private static readonly string[] UnlistedPropertyPrefixes =
     [
         "stonith-", "fencing-", "fence-reaction", "concurrent-fencing", "priority-fencing-", "shutdown-", "batch-limit",
         "migration-limit", "node-action-limit", "node-health-", "start-failure-is-fatal", "stop-orphan-",
@@ -28,10 +28,10 @@ internal sealed class AttributeTools(
     private bool IsWrite => call.Has("update") || call.Has("delete");
 
     /// <summary>Parses a duration of at most an hour. The unit is seconds unless another one is given.</summary>
-    public static TimeSpan DurationOf(string text)
+    public static TimeSpan ParseDuration(string text)
     {
-        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
-        var unit = text[digits..].Trim() switch
+        var digitCount = text.TakeWhile(char.IsAsciiDigit).Count();
+        var millisecondsPerUnit = text[digitCount..].Trim() switch
         {
             "ms" or "msec" => 1L,
             "" or "s" or "sec" => 1000,
@@ -39,9 +39,9 @@ internal sealed class AttributeTools(
             "h" or "hr" => 3_600_000,
             _ => 0,
         };
-        if (unit > 0 && int.TryParse(text[..digits], out var count))
+        if (millisecondsPerUnit > 0 && int.TryParse(text[..digitCount], out var count))
         {
-            var milliseconds = count * unit;
+            var milliseconds = count * millisecondsPerUnit;
             if (milliseconds <= SetAttribute.MaxDelay.TotalMilliseconds) return TimeSpan.FromMilliseconds(milliseconds);
         }
 
@@ -50,15 +50,15 @@ internal sealed class AttributeTools(
 
     public async Task RunCrmAttributeAsync()
     {
-        var key = IsPromotion ? PromotionName() : call.Require("name");
-        var scope = Scope();
+        var key = IsPromotion ? GetPromotionScoreName() : call.Require("name");
+        var scope = ChooseScope();
         // A transient write depends on no other attribute. It reads only the nodes (the empty name), and so need not
         // wait for the node to catch up.
-        var isBlind = IsWrite && scope == AttributeName.Transient;
-        var view = await store.ReadAttributesAsync(isBlind ? "" : key);
+        var isTransientWrite = IsWrite && scope == AttributeName.Transient;
+        var view = await store.ReadAttributesAsync(isTransientWrite ? "" : key);
         // Below this protocol level, promotion scores are always transient. Level zero means that there is no view.
         if (IsPromotion && view.Level is > 0 and < FeatureLevel.PromotionBans) scope = AttributeName.Transient;
-        var owner = scope == CibAttributes.Options ? SetOf(view) : view.NodeNamed(call["node"]).Name;
+        var owner = scope == CibAttributes.OptionsScope ? ChooseOptionSet(view) : view.ResolveNode(call["node"]).Name;
         var name = new AttributeName(scope, owner, key);
         if (!IsWrite)
         {
@@ -78,7 +78,7 @@ internal sealed class AttributeTools(
 
     public async Task RunAttrdUpdaterAsync()
     {
-        var delay = DurationOf(call["delay"] ?? "0");
+        var delay = ParseDuration(call["delay"] ?? "0");
         // Ocf stores no delay with an attribute, and commits a write without a refresh. So these options do nothing,
         // and setting a stored delay is unsupported.
         if (call.Has("update-delay") && delay > TimeSpan.Zero) throw new UnsupportedCall(call.ToString());
@@ -86,7 +86,7 @@ internal sealed class AttributeTools(
         var key = call.Require("name");
         var view = await store.ReadAttributesAsync(IsWrite ? "" : key);
         // Pacemaker's tool ignores --lifetime too.
-        var name = new AttributeName(AttributeName.Transient, view.NodeNamed(call["node"]).Name, key);
+        var name = new AttributeName(AttributeName.Transient, view.ResolveNode(call["node"]).Name, key);
         if (IsWrite)
         {
             await WriteAsync(view, name, delay);
@@ -97,24 +97,25 @@ internal sealed class AttributeTools(
         if (!found.Any())
         {
             store.RequireComplete();
-            throw Missing(name);
+            throw NotFoundError(name);
         }
 
         foreach (var each in found)
             output.WriteLine($"name=\"{key}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
     }
 
-    private static CommandFailure Missing(AttributeName name) => new(ExitCode.NoSuchObject, $"there is no {name.Name}");
+    private static CommandFailure NotFoundError(AttributeName name) =>
+        new(ExitCode.NoSuchObject, $"there is no {name.Name}");
 
     private static string Describe(AttributesListed view, AttributeName name) => name.Scope switch
     {
-        CibAttributes.Options => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
-        CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{view.NodeNamed(name.Owner).Id}-utilization",
-        _ => $"nodes attribute: id=nodes-{view.NodeNamed(name.Owner).Id}",
+        CibAttributes.OptionsScope => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
+        CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{view.ResolveNode(name.Owner).Id}-utilization",
+        _ => $"nodes attribute: id=nodes-{view.ResolveNode(name.Owner).Id}",
     };
 
     /// <summary>Returns the name of the attribute that holds the resource's promotion score.</summary>
-    private string PromotionName()
+    private string GetPromotionScoreName()
     {
         var named = call["resource"] ?? call["promotion"];
         var resource = string.IsNullOrEmpty(named) ? caller.Resource : named;
@@ -124,14 +125,14 @@ internal sealed class AttributeTools(
         return AttributeName.PromotionScore(node: "", resource.Split(':')[0]).Name;
     }
 
-    private string Scope() => (call["type"] ?? call["lifetime"]) switch
+    private string ChooseScope() => (call["type"] ?? call["lifetime"]) switch
     {
         _ when call.Has("utilization") => CibAttributes.NodeUtilization,
         "reboot" or "status" => AttributeName.Transient,
         "forever" or "nodes" => AttributeName.Permanent,
         null when call.Has("promotion") => AttributeName.Transient,
         null when IsPromotion || call.Has("node") => AttributeName.Permanent,
-        null or CibAttributes.Options => CibAttributes.Options,
+        null or CibAttributes.OptionsScope => CibAttributes.OptionsScope,
         var other => throw new UnsupportedCall($"{call.Tool} --type {other}"),
     };
 
@@ -139,10 +140,10 @@ internal sealed class AttributeTools(
     /// Chooses the set of a cluster option: the set that the call names, else one that already has the option, else the
     /// default set.
     /// </summary>
-    private string SetOf(AttributesListed view)
+    private string ChooseOptionSet(AttributesListed view)
     {
         if (call["set-name"] is { } set) return CibAttributes.OwnerOfSet(set);
-        var existing = view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.Options);
+        var existing = view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.OptionsScope);
         return existing?.Name.Owner ?? CibAttributes.DefaultSet;
     }
 
@@ -150,11 +151,11 @@ internal sealed class AttributeTools(
     {
         var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name);
         if (value is null) store.RequireComplete();
-        value ??= call["default"] ?? throw Missing(name);
+        value ??= call["default"] ?? throw NotFoundError(name);
         var section = name.Scope switch
         {
             AttributeName.Transient => "status",
-            CibAttributes.Options => name.Scope,
+            CibAttributes.OptionsScope => name.Scope,
             _ => "nodes",
         };
         output.WriteLine(call.Has("quiet") ? value : $"scope={section}  name={name.Name} value={value}");
@@ -167,10 +168,10 @@ internal sealed class AttributeTools(
     private async Task<string?> FindConfiguredAsync(AttributeName name)
     {
         if (store is not LiveCib) return null;
-        if (name.Scope == CibAttributes.Options)
+        if (name.Scope == CibAttributes.OptionsScope)
         {
             var configuration = await store.ReadConfigurationAsync();
-            return CibXml.ValueOf(configuration.Section(name.Scope).Elements(), name.Name);
+            return CibXml.FindPairValue(configuration.Section(name.Scope).Elements(), name.Name);
         }
 
         if (name.Scope == CibAttributes.NodeUtilization)
@@ -184,15 +185,15 @@ internal sealed class AttributeTools(
         var value = call.Has("delete") ? null : call["update"];
         if (value?.StartsWith("value+", StringComparison.Ordinal) == true)
             throw new UnsupportedCall($"{call.Tool} --update value++");
-        if (name.Scope == CibAttributes.Options && store is LiveCib)
+        if (name.Scope == CibAttributes.OptionsScope && store is LiveCib)
         {
             var isClusterProperty =
-                UnlistedProperties.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null;
+                UnlistedPropertyPrefixes.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null;
             if (isClusterProperty) throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
         }
 
         if (store is LiveCib && name.Name is "standby" or "maintenance" or "terminate")
-            await CommandAsync(name, CibXml.IsTrue(value));
+            await RunOperatorCommandAsync(name, CibXml.IsTrue(value));
         else
             await store.SetAsync(view, name, value, delay);
     }
@@ -201,9 +202,9 @@ internal sealed class AttributeTools(
     /// Runs a write of standby, maintenance or terminate as a command. It does not wait for resources to move, because
     /// the cluster may first wait for the calling agent to exit.
     /// </summary>
-    private Task CommandAsync(AttributeName name, bool isOn)
+    private Task RunOperatorCommandAsync(AttributeName name, bool isOn)
     {
-        if (name.Name == "terminate" && isOn) return NodeTools.FenceAsync(name.Owner, call.Tool, store, limit);
+        if (name.Name == "terminate" && isOn) return NodeTools.FenceAsync(name.Owner, call.Tool, store, cancellation);
         var action = (name.Name, name.Scope) switch
         {
             ("standby", AttributeName.Permanent) => isOn ? OperatorAction.Standby : OperatorAction.Unstandby,
@@ -211,6 +212,7 @@ internal sealed class AttributeTools(
                 isOn ? OperatorAction.Maintenance : OperatorAction.Unmaintenance,
             _ => throw new UnsupportedCall($"{call.Tool} --name {name.Name} --lifetime {name.Scope}"),
         };
-        return store.Cluster.Orders.RunAsync(new ClusterCommand(action, Node: name.Owner) { NoWait = true }, limit);
+        return store.Cluster.Orders
+            .RunAsync(new ClusterCommand(action, Node: name.Owner) { NoWait = true }, cancellation);
     }
 }

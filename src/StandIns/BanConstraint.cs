@@ -17,21 +17,23 @@ internal static class BanConstraint
     {
         // The constraint must have just two attributes (id and rsc), and one rule.
         if (constraint.Name != "rsc_location" || constraint.Attributes().Count() != 2) return null;
-        if (constraint.Elements().ToList() is not [var rule] || !IsBan(rule)) return null;
-        if (CibXml.ResourcesIn(cib).WithId(constraint.Get("rsc")) is not { Name.LocalName: "clone" } clone) return null;
-        if (CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique"))) return null;
-        var inner = clone.Element("group") ?? clone.Element("primitive");
-        if (inner is null) return null;
+        if (constraint.Elements().ToList() is not [var rule] || !IsPromotionBanRule(rule)) return null;
+        if (CibXml.ResourcesIn(cib).FindById(constraint.Get("rsc")) is not { Name.LocalName: "clone" } clone)
+            return null;
+        if (CibXml.IsTrue(CibXml.FindMetaAttribute(clone, "globally-unique"))) return null;
+        var clonedResource = clone.Element("group") ?? clone.Element("primitive");
+        if (clonedResource is null) return null;
 
-        var exempt = cib.Section("nodes").Elements().Where(node => rule.Elements().Any(each => Exempts(each, node)));
+        var exemptNodes =
+            cib.Section("nodes").Elements().Where(node => rule.Elements().Any(each => Exempts(each, node)));
         var ban = new PromotionBan(
-            inner.Get("id"), constraint.Get("id"), [.. exempt.Select(node => node.Get("uname"))],
+            clonedResource.Get("id"), constraint.Get("id"), [.. exemptNodes.Select(node => node.Get("uname"))],
             constraint.ToString(SaveOptions.DisableFormatting));
         return ban.Name.IsValid ? ban : null;
     }
 
     /// <summary>Whether the rule forbids the promoted role where all of its "not equal" expressions hold.</summary>
-    private static bool IsBan(XElement rule)
+    private static bool IsPromotionBanRule(XElement rule)
     {
         if (rule.Name != "rule") return false;
         var forbidsPromotion = rule.Get("role") is "Master" or "Promoted" && rule.Get("score") == "-INFINITY";
@@ -53,7 +55,7 @@ internal static class BanConstraint
         var attribute = expression.Get("attribute");
         var nodeValue = attribute == "#uname"
             ? node.Get("uname")
-            : CibXml.ValueOf(node.Elements("instance_attributes"), attribute);
+            : CibXml.FindPairValue(node.Elements("instance_attributes"), attribute);
         return string.Equals(nodeValue, expression.Get("value"), StringComparison.OrdinalIgnoreCase);
     }
 }

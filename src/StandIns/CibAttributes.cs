@@ -11,7 +11,7 @@ namespace Ocf.StandIns;
 internal static class CibAttributes
 {
     // The scopes that exist in addition to AttributeName.Transient and AttributeName.Permanent.
-    public const string Options = "crm_config";
+    public const string OptionsScope = "crm_config";
     public const string NodeUtilization = "utilization";
     public const string ResourceUtilization = "resource-utilization";
 
@@ -22,23 +22,25 @@ internal static class CibAttributes
 
     public static IEnumerable<ListedAttribute> Read(XElement cib) =>
         from pair in cib.Descendants("nvpair")
-        let name = NameOf(pair)
+        let name = ReadAttributeName(pair)
         where name is not null
         select new ListedAttribute(name.Value, pair.Get("value"));
 
-    public static string? Find(this IEnumerable<ListedAttribute> all, AttributeName name) =>
-        all.FirstOrDefault(each => each.Name == name)?.Value;
+    public static string? Find(this IEnumerable<ListedAttribute> attributes, AttributeName name) =>
+        attributes.FirstOrDefault(each => each.Name == name)?.Value;
 
     /// <summary>Replaces an attribute's value, or removes the attribute if the value is null.</summary>
     /// <returns>False if the CIB has no place for the attribute.</returns>
     public static bool TryWrite(XElement cib, AttributeName name, string? value)
     {
-        if (SetOf(cib, name) is not { Parent: { } owner } set) return false;
-        owner.Elements(set.Name).Elements("nvpair").Where(pair => NameOf(pair) == name).Remove();
+        if (GetOrAddSet(cib, name) is not { Parent: { } owner } set) return false;
+        owner.Elements(set.Name).Elements("nvpair").Where(pair => ReadAttributeName(pair) == name).Remove();
         if (value is null) return true;
-        var xmlSafeName = string.Concat(name.Name.Select(one => XmlConvert.IsNCNameChar(one) ? one : '.'));
+        var xmlSafeName =
+            string.Concat(name.Name.Select(character => XmlConvert.IsNCNameChar(character) ? character : '.'));
         var id = $"{set.Get("id")}-{xmlSafeName}";
-        set.Add(CibXml.Create("nvpair", "id", id, "name", Printable(name.Name), "value", Printable(value)));
+        set.Add(CibXml.Create(
+            "nvpair", "id", id, "name", ReplaceInvalidXmlChars(name.Name), "value", ReplaceInvalidXmlChars(value)));
         return true;
     }
 
@@ -46,23 +48,24 @@ internal static class CibAttributes
 
     public static string IdOfSet(string owner) => owner == DefaultSet ? DefaultSetId : owner;
 
-    private static string Printable(string text) =>
-        string.Concat(text.Select(one => XmlConvert.IsXmlChar(one) || char.IsSurrogate(one) ? one : ' '));
+    private static string ReplaceInvalidXmlChars(string text) =>
+        string.Concat(
+            text.Select(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character) ? character : ' '));
 
     /// <summary>
     /// Derives the attribute's name from where an <c>nvpair</c> stands in the CIB. Returns null if it is no attribute.
     /// </summary>
-    private static AttributeName? NameOf(XElement pair)
+    private static AttributeName? ReadAttributeName(XElement pair)
     {
-        if (pair.Parent is not { Parent: { Parent: { } outer } owner } set) return null;
+        if (pair.Parent is not { Parent: { Parent: { } ownerParent } owner } set) return null;
         var key = pair.Get("name");
         return (owner.Name.LocalName, set.Name.LocalName) switch
         {
-            ("transient_attributes", _) => new AttributeName(AttributeName.Transient, outer.Get("uname"), key),
+            ("transient_attributes", _) => new AttributeName(AttributeName.Transient, ownerParent.Get("uname"), key),
             ("node", "utilization") => new AttributeName(NodeUtilization, owner.Get("uname"), key),
             ("node", _) => new AttributeName(AttributeName.Permanent, owner.Get("uname"), key),
             ("primitive", "utilization") => new AttributeName(ResourceUtilization, owner.Get("id"), key),
-            (Options, _) => new AttributeName(Options, OwnerOfSet(set.Get("id")), key),
+            (OptionsScope, _) => new AttributeName(OptionsScope, OwnerOfSet(set.Get("id")), key),
             _ => null,
         };
     }
@@ -70,20 +73,21 @@ internal static class CibAttributes
     /// <summary>
     /// Returns the element that holds the attribute, and creates it if needed. Returns null if the CIB lacks the owner.
     /// </summary>
-    private static XElement? SetOf(XElement cib, AttributeName name)
+    private static XElement? GetOrAddSet(XElement cib, AttributeName name)
     {
         var node = cib.Section("nodes").Elements().FirstOrDefault(each => each.Get("uname") == name.Owner);
         var id = node?.Get("id") ?? "";
         return name.Scope switch
         {
-            AttributeName.Transient => cib.Ensure("status").Elements("node_state").WithId(id)
-                ?.Ensure("transient_attributes", "id", id).Ensure("instance_attributes", "id", $"status-{id}"),
-            AttributeName.Permanent => node?.Ensure("instance_attributes", "id", $"nodes-{id}"),
-            NodeUtilization => node?.Ensure("utilization", "id", $"nodes-{id}-utilization"),
+            AttributeName.Transient => cib.GetOrAdd("status").Elements("node_state").FindById(id)
+                ?.GetOrAdd("transient_attributes", "id", id).GetOrAdd("instance_attributes", "id", $"status-{id}"),
+            AttributeName.Permanent => node?.GetOrAdd("instance_attributes", "id", $"nodes-{id}"),
+            NodeUtilization => node?.GetOrAdd("utilization", "id", $"nodes-{id}-utilization"),
             ResourceUtilization =>
-                CibXml.ResourcesIn(cib).WithId(name.Owner)?.Ensure("utilization", "id", $"{name.Owner}-utilization"),
-            Options => cib.Section(Options).Elements().WithId(IdOfSet(name.Owner))
-                ?? cib.Section(Options).Attach(CibXml.Create("cluster_property_set", "id", IdOfSet(name.Owner))),
+                CibXml.ResourcesIn(cib)
+                    .FindById(name.Owner)?.GetOrAdd("utilization", "id", $"{name.Owner}-utilization"),
+            OptionsScope => cib.Section(OptionsScope).Elements().FindById(IdOfSet(name.Owner))
+                ?? cib.Section(OptionsScope).AddChild(CibXml.Create("cluster_property_set", "id", IdOfSet(name.Owner))),
             _ => null,
         };
     }

@@ -30,14 +30,14 @@ internal static class CibStatus
             if (node.IsStandby) CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "standby"), "on");
             if (node.IsInMaintenance)
                 CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "maintenance"), "on");
-            cib.Ensure("status").Add(Describe(node, status, attributes));
+            cib.GetOrAdd("status").Add(BuildStatusElement(node, status, attributes));
         }
 
         foreach (var primitive in cib.Section("resources").Descendants("primitive").ToList())
         foreach (var resource in status.Resources.Where(each => each.Id == primitive.Get("id")))
         {
-            Override(primitive, "target-role", resource.IsDisabled, "Stopped", "Started");
-            Override(primitive, "is-managed", !resource.IsManaged, "false", "true");
+            OverrideMetaAttribute(primitive, "target-role", resource.IsDisabled, "Stopped", "Started");
+            OverrideMetaAttribute(primitive, "is-managed", !resource.IsManaged, "false", "true");
         }
 
         // Add the constraints that operators' commands have created. Their ids begin with "cli-".
@@ -48,17 +48,17 @@ internal static class CibStatus
     }
 
     /// <summary>Reads the nodes and their states. Each node's number is its id in the CIB.</summary>
-    public static IEnumerable<NodeSummary> NodesOf(XElement cib) =>
+    public static IEnumerable<NodeSummary> ReadNodes(XElement cib) =>
         from node in cib.Section("nodes").Elements("node")
-        let state = cib.Ensure("status").Elements("node_state").WithId(node.Get("id"))
+        let state = cib.GetOrAdd("status").Elements("node_state").FindById(node.Get("id"))
         let isOnline = state?.Get("crmd") == "online"
         let sets = node.Elements("instance_attributes")
         select new NodeSummary(
             Name: node.Get("uname"),
             IsMember: isOnline,
             HasReported: isOnline,
-            IsStandby: CibXml.IsTrue(CibXml.ValueOf(sets, "standby")),
-            IsInMaintenance: CibXml.IsTrue(CibXml.ValueOf(sets, "maintenance")),
+            IsStandby: CibXml.IsTrue(CibXml.FindPairValue(sets, "standby")),
+            IsInMaintenance: CibXml.IsTrue(CibXml.FindPairValue(sets, "maintenance")),
             Number: node.GetNumber("id"),
             IsRemote: node.Get("type") == "remote",
             IsUnclean: !isOnline && state?.Get("expected") != "down",
@@ -67,11 +67,11 @@ internal static class CibStatus
     /// <summary>
     /// Reads the active instances of a primitive. In a unique clone or a bundle, their ids end with an instance number.
     /// </summary>
-    public static IEnumerable<InstanceSummary> InstancesOf(XElement cib, string id) =>
-        from node in cib.Ensure("status").Elements("node_state")
+    public static IEnumerable<InstanceSummary> ReadInstances(XElement cib, string id) =>
+        from node in cib.GetOrAdd("status").Elements("node_state")
         from history in node.Descendants("lrm_resource")
         let name = history.Get("id")
-        where name == id || (IsNumbered(name, id) && CibXml.ResourcesIn(cib).WithId(name) is null)
+        where name == id || (IsNumberedInstance(name, id) && CibXml.ResourcesIn(cib).FindById(name) is null)
         let state = StateAfter(history.Elements().MaxBy(each => each.GetNumber("call-id")))
         where state != ResourceState.Stopped
         select new InstanceSummary(node.Get("uname"), state, FailCount: 0, Reason: "");
@@ -79,34 +79,39 @@ internal static class CibStatus
     /// <summary>
     /// Sets a meta attribute to match the status, because an operator's command overrides the cluster file.
     /// </summary>
-    private static void Override(XElement primitive, string name, bool isOff, string off, string on)
+    private static void OverrideMetaAttribute(
+        XElement primitive, string name, bool isOff, string offValue, string onValue)
     {
-        var isConfiguredOff = CibXml.MetaOf(primitive, name) == off;
+        var isConfiguredOff = CibXml.FindMetaAttribute(primitive, name) == offValue;
         if (isOff == isConfiguredOff) return;
-        var set = primitive.Ensure("meta_attributes", "id", $"{primitive.Get("id")}-meta_attributes");
+        var set = primitive.GetOrAdd("meta_attributes", "id", $"{primitive.Get("id")}-meta_attributes");
         set.Elements().Where(pair => pair.Get("name") == name).Remove();
-        set.Add(CibXml.Create("nvpair", "id", $"{set.Get("id")}-{name}", "name", name, "value", isOff ? off : on));
+        set.Add(CibXml.Create(
+            "nvpair", "id", $"{set.Get("id")}-{name}", "name", name, "value", isOff ? offValue : onValue));
     }
 
     /// <summary>Whether the name is the id followed by an instance number, as in <c>db:0</c> or <c>db-0</c>.</summary>
-    private static bool IsNumbered(string name, string id) => name.StartsWith(id, StringComparison.Ordinal)
+    private static bool IsNumberedInstance(string name, string id) => name.StartsWith(id, StringComparison.Ordinal)
         && name[id.Length..] is [':' or '-', .. var number] && uint.TryParse(number, out _);
 
     /// <summary>
     /// Derives an instance's state from its last operation. The OCF exit code 0 means success, 7 "not running", and 8
     /// "running promoted".
     /// </summary>
-    private static ResourceState StateAfter(XElement? last) => (last?.Get("operation"), last?.Get("rc-code")) switch
-    {
-        (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,
-        ("promote", "0") or ("monitor", "8") => ResourceState.Promoted,
-        (_, "0") => ResourceState.Started,
-        ("start" or "migrate_from", _) when last?.GetNumber("op-status") == Pending => ResourceState.Starting,
-        _ => ResourceState.Failed,
-    };
+    private static ResourceState StateAfter(XElement? lastOperation) =>
+        (lastOperation?.Get("operation"), lastOperation?.Get("rc-code")) switch
+        {
+            (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,
+            ("promote", "0") or ("monitor", "8") => ResourceState.Promoted,
+            (_, "0") => ResourceState.Started,
+            ("start" or "migrate_from", _) when lastOperation?.GetNumber("op-status") == Pending =>
+                ResourceState.Starting,
+            _ => ResourceState.Failed,
+        };
 
     /// <summary>Builds a node's <c>node_state</c> element, with the histories of its resources.</summary>
-    private static XElement Describe(NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
+    private static XElement BuildStatusElement(
+        NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
         // DRBD resumes writing when its peer is expected down, so report "down" only for a node that is known off.
         var expected = node.Condition == NodeCondition.Offline && status.Details.View is not null ? "down" : "member";
@@ -114,15 +119,15 @@ internal static class CibStatus
             "node_state", "id", node.Number + 1, "uname", node.Name, "in_ccm", node.IsMember,
             "crmd", node.IsMember ? "online" : "offline", "join", node.IsMember ? "member" : "down",
             "expected", expected);
-        var histories = state.Ensure("lrm", "id", node.Number + 1).Ensure("lrm_resources");
+        var histories = state.GetOrAdd("lrm", "id", node.Number + 1).GetOrAdd("lrm_resources");
         foreach (var resource in status.Resources)
         {
             // A primary that has not reported yet must not appear absent, or a replica would try to take over its role.
             var isUnreportedPeer = !node.HasReported && node.Name != status.Details.Node;
             if (isUnreportedPeer && attributes.Find(AttributeName.Promoted(node.Name, resource.Id)) is not null)
-                histories.Add(Describe(resource, ResourceState.Promoted));
+                histories.Add(BuildStatusElement(resource, ResourceState.Promoted));
             foreach (var instance in resource.Instances.Where(each => each.Node == node.Name))
-                histories.Add(Describe(resource, instance.State));
+                histories.Add(BuildStatusElement(resource, instance.State));
         }
 
         return state;
@@ -132,17 +137,17 @@ internal static class CibStatus
     /// Builds the operation history of one instance. It includes pending actions, because podman-etcd deletes the claim
     /// of a peer for which it finds no pending start.
     /// </summary>
-    private static XElement? Describe(ResourceSummary resource, ResourceState state)
+    private static XElement? BuildStatusElement(ResourceSummary resource, ResourceState state)
     {
         if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Expected) return null;
         // An agent's name is class:type or class:provider:type.
         var agent = resource.Agent.Split(':');
         var history = CibXml.Create("lrm_resource", "id", resource.Id, "class", agent[0], "type", agent[^1]);
         if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
-        var done = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
+        var lastOperation = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
         var exitCode = state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0;
-        if (state != ResourceState.Starting) Add("last", done, call: 1, exitCode, status: 0);
-        var pending = state switch
+        if (state != ResourceState.Starting) AddOperation("last", lastOperation, call: 1, exitCode, status: 0);
+        var pendingOperation = state switch
         {
             ResourceState.Starting => "start",
             ResourceState.Stopping => "stop",
@@ -150,10 +155,11 @@ internal static class CibStatus
             ResourceState.Demoting => "demote",
             _ => null,
         };
-        if (pending is not null) Add(id: pending, operation: pending, call: Pending, code: NoResult, status: Pending);
+        if (pendingOperation is not null) AddOperation(
+            id: pendingOperation, operation: pendingOperation, call: Pending, code: NoResult, status: Pending);
         return history;
 
-        void Add(string id, string operation, int call, int code, int status) => history.Add(CibXml.Create(
+        void AddOperation(string id, string operation, int call, int code, int status) => history.Add(CibXml.Create(
             "lrm_rsc_op", "id", $"{resource.Id}_{id}_0", "operation", operation, "call-id", call, "rc-code", code,
             "op-status", status, "interval", 0, "transition-key", $"0:0:0:{Guid.Empty}"));
     }

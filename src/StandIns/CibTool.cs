@@ -6,7 +6,7 @@ namespace Ocf.StandIns;
 /// <summary>The stand-in for <c>cibadmin</c>: it reads all of the CIB, and changes location constraints.</summary>
 internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
 {
-    private static readonly string[] Changes = ["create", "modify", "replace", "delete", "patch"];
+    private static readonly string[] ChangeCommands = ["create", "modify", "replace", "delete", "patch"];
 
     public async Task RunAsync()
     {
@@ -16,7 +16,7 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
             return;
         }
 
-        if (!Changes.Any(call.Has)) throw new CommandFailure(ExitCode.Usage, "give a command, such as --query");
+        if (!ChangeCommands.Any(call.Has)) throw new CommandFailure(ExitCode.Usage, "give a command, such as --query");
         var input = ReadInput();
         if (call.Has("patch"))
         {
@@ -26,12 +26,12 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
 
         if (input.Name != "rsc_location" || input.Get("id") == "")
             throw new UnsupportedCall($"{call} on anything but an rsc_location with an id");
-        await store.EditConstraintsAsync(cib => Edit(cib.Section("constraints"), input));
+        await store.EditConstraintsAsync(cib => EditConstraint(cib.Section("constraints"), input));
     }
 
     private async Task QueryAsync()
     {
-        var found = Select(new XDocument(await store.ReadAsync()));
+        var found = SelectElements(new XDocument(await store.ReadAsync()));
         if (found.Count == 0)
         {
             store.RequireComplete();
@@ -53,7 +53,7 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
     {
         foreach (var attribute in update.Attributes()) target.SetAttributeValue(attribute.Name, attribute.Value);
         foreach (var child in update.Elements())
-            if (target.Elements(child.Name).WithId(child.Get("id")) is { } known) Merge(known, child);
+            if (target.Elements(child.Name).FindById(child.Get("id")) is { } existing) Merge(existing, child);
             else target.Add(child);
     }
 
@@ -61,7 +61,7 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
     /// Returns the elements that <c>--xpath</c> or <c>--scope</c> selects. A match that is an attribute or text stands
     /// for its element.
     /// </summary>
-    private List<XElement> Select(XDocument cib)
+    private List<XElement> SelectElements(XDocument cib)
     {
         var scopePath = call["scope"] is { } scope and not "all" ? $"(//{scope})[1]" : "/cib";
         var path = call["xpath"] ?? scopePath;
@@ -80,10 +80,10 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
     /// Creates, replaces, modifies or deletes one constraint. A deletion does nothing unless the constraint exists and
     /// has all the attributes of the input.
     /// </summary>
-    private void Edit(XElement constraints, XElement input)
+    private void EditConstraint(XElement constraints, XElement input)
     {
         var id = input.Get("id");
-        if (constraints.Elements().WithId(id) is not { } known)
+        if (constraints.Elements().FindById(id) is not { } existing)
         {
             if (call.Has("create") || call.Has("allow-create")) constraints.Add(input);
             else if (!call.Has("delete")) throw new CommandFailure(ExitCode.NoSuchObject, $"there is no '{id}'");
@@ -91,8 +91,8 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
         }
 
         if (call.Has("create")) throw new CommandFailure(ExitCode.Exists, $"'{id}' exists already");
-        if (call.Has("replace")) known.ReplaceWith(input);
-        else if (call.Has("modify")) Merge(known, input);
-        else if (input.Attributes().All(each => known.Attribute(each.Name)?.Value == each.Value)) known.Remove();
+        if (call.Has("replace")) existing.ReplaceWith(input);
+        else if (call.Has("modify")) Merge(existing, input);
+        else if (input.Attributes().All(each => existing.Attribute(each.Name)?.Value == each.Value)) existing.Remove();
     }
 }

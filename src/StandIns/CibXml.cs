@@ -64,32 +64,32 @@ internal static class CibXml
     public static bool IsTrue(string? text) => text?.ToLowerInvariant() is "true" or "on" or "yes" or "y" or "1";
 
     /// <summary>Returns the first child of that name. If there is none, adds one with these attributes.</summary>
-    public static XElement Ensure(this XElement parent, string name, params object[] pairs) =>
-        parent.Element(name) ?? parent.Attach(Create(name, pairs));
+    public static XElement GetOrAdd(this XElement parent, string name, params object[] pairs) =>
+        parent.Element(name) ?? parent.AddChild(Create(name, pairs));
 
     /// <summary>Adds a child and returns it.</summary>
-    public static XElement Attach(this XElement parent, XElement child)
+    public static XElement AddChild(this XElement parent, XElement child)
     {
         parent.Add(child);
         return child;
     }
 
     /// <summary>Returns a section of the CIB's configuration, and adds it if it is missing.</summary>
-    public static XElement Section(this XElement cib, string name) => cib.Ensure("configuration").Ensure(name);
+    public static XElement Section(this XElement cib, string name) => cib.GetOrAdd("configuration").GetOrAdd(name);
 
-    public static XElement? WithId(this IEnumerable<XElement> elements, string id) =>
+    public static XElement? FindById(this IEnumerable<XElement> elements, string id) =>
         elements.FirstOrDefault(each => each.Get("id") == id);
 
     public static IEnumerable<XElement> ResourcesIn(XElement cib) => cib.Section("resources").Descendants()
         .Where(each => each.Name.LocalName is "primitive" or "group" or "clone" or "master" or "bundle");
 
     /// <summary>Returns the value of the first <c>nvpair</c> of that name in these sets, or null.</summary>
-    public static string? ValueOf(IEnumerable<XElement> sets, string name) =>
+    public static string? FindPairValue(IEnumerable<XElement> sets, string name) =>
         sets.Elements("nvpair").FirstOrDefault(pair => pair.Get("name") == name)?.Get("value");
 
     /// <summary>
     /// Returns a meta attribute of a resource, or the value that it inherits from its group or clone.
     /// </summary>
-    public static string? MetaOf(XElement resource, string name) =>
-        ValueOf(resource.AncestorsAndSelf().Elements("meta_attributes"), name);
+    public static string? FindMetaAttribute(XElement resource, string name) =>
+        FindPairValue(resource.AncestorsAndSelf().Elements("meta_attributes"), name);
 }

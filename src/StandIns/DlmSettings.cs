@@ -11,24 +11,24 @@ internal static partial class DlmSettings
     public const string Path = "/etc/dlm/dlm.conf";
 
     /// <summary>The options that must stay enabled, as alternatives in a regular expression.</summary>
-    private const string Needed = "enable_fencing|enable_quorum_lockspace|repeat_failed_fencing";
-    private const string MustWait = "but the DLM must wait for Ocf's quorum and fencing; remove it";
-    private const string OnlyOcfFences = "but only Ocf may fence; move it to 'fencing' in the cluster file";
+    private const string RequiredOptions = "enable_fencing|enable_quorum_lockspace|repeat_failed_fencing";
+    private const string MustWaitAdvice = "but the DLM must wait for Ocf's quorum and fencing; remove it";
+    private const string OnlyOcfFencesAdvice = "but only Ocf may fence; move it to 'fencing' in the cluster file";
 
     /// <summary>Describes the first unsafe setting and its remedy. Returns null if there is none.</summary>
     /// <param name="arguments">The agent's parameter <c>args</c>.</param>
-    /// <param name="file">The lines of <see cref="Path"/>.</param>
-    public static string? ObjectionTo(string arguments, IEnumerable<string> file)
+    /// <param name="fileLines">The lines of <see cref="Path"/>.</param>
+    public static string? FindProblem(string arguments, IEnumerable<string> fileLines)
     {
         if (DisablingArgument().Match(arguments) is { Success: true } found)
-            return $"'args' has '{found.Value}', {MustWait}";
+            return $"'args' has '{found.Value}', {MustWaitAdvice}";
         if (DeviceArgument().Match(arguments) is { Success: true } device)
-            return $"'args' has '{device.Value}', {OnlyOcfFences}";
-        foreach (var (index, line) in file.Select(each => each.Trim()).Index())
+            return $"'args' has '{device.Value}', {OnlyOcfFencesAdvice}";
+        foreach (var (index, line) in fileLines.Select(each => each.Trim()).Index())
         {
-            if (DisablingLine().IsMatch(line)) return $"{Path}:{index + 1} has '{line}', {MustWait}";
+            if (DisablingLine().IsMatch(line)) return $"{Path}:{index + 1} has '{line}', {MustWaitAdvice}";
             // The line is not quoted, because it may have a password.
-            if (DeviceLine().IsMatch(line)) return $"{Path}:{index + 1} sets up a fence device, {OnlyOcfFences}";
+            if (DeviceLine().IsMatch(line)) return $"{Path}:{index + 1} sets up a fence device, {OnlyOcfFencesAdvice}";
         }
 
         return null;
@@ -38,7 +38,7 @@ internal static partial class DlmSettings
     /// Matches an argument that turns a required option off. Also matches "--", after which the daemon would ignore the
     /// options that Ocf appends.
     /// </summary>
-    [GeneratedRegex($@"(?<!\S)((-f|--({Needed}))[\s=]*0+(?!\d)|--(?!\S))")]
+    [GeneratedRegex($@"(?<!\S)((-f|--({RequiredOptions}))[\s=]*0+(?!\d)|--(?!\S))")]
     private static partial Regex DisablingArgument();
 
     /// <summary>
@@ -51,7 +51,7 @@ internal static partial class DlmSettings
     /// <summary>
     /// Matches a line that turns a required option off. The daemon reads any word, even "yes", as zero.
     /// </summary>
-    [GeneratedRegex($@"^({Needed})\b(?!\s*=\s*0*[1-9])")]
+    [GeneratedRegex($@"^({RequiredOptions})\b(?!\s*=\s*0*[1-9])")]
     private static partial Regex DisablingLine();
 
     /// <summary>Matches a line that sets up fencing, other than <c>fence_all dlm_stonith</c>.</summary>

@@ -9,37 +9,38 @@ namespace Ocf.StandIns;
 /// The stand-in for <c>dlm_stonith</c>, the helper that <c>dlm_controld</c> runs to fence a node. It succeeds once the
 /// kernel may safely recover that node's locks. If it fails, <c>dlm_controld</c> runs it again.
 /// </summary>
-internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string, string?> variable)
+internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string, string?> getVariable)
 {
-    public async Task<int> RunAsync(IReadOnlyList<string> words, TextReader input)
+    public async Task<int> RunAsync(IReadOnlyList<string> arguments, TextReader input)
     {
-        if (words is [DlmLaunch.Check]) return await CheckAsync();
+        if (arguments is [DlmLaunch.CheckArgument]) return await CheckSettingsAsync();
         // The daemon passes no arguments, and writes the node's id to standard input.
-        var peer = words.Count == 0 ? DlmPeer.Find(variable(DlmPeer.Variable), ReadId(input)) : null;
+        var peer =
+            arguments.Count == 0 ? DlmPeer.Find(getVariable(DlmPeer.EnvironmentVariable), ReadNodeId(input)) : null;
         if (peer is null)
             throw new CommandFailure(
                 ExitCode.Usage, "only dlm_controld runs this, for a node that it has lost; use 'ocf fence NODE'");
 
-        var request = new AskDlmRecovery(peer.Number, peer.Incarnation);
-        var response = await AskAsync(request);
+        var request = new AskDlmRecovery(peer.NodeNumber, peer.Incarnation);
+        var response = await RequestRecoveryAsync(request);
         // The node's incarnation at the first answer; zero if it was not a member.
-        var member = response.Member;
+        var initialIncarnation = response.Member;
         while (!response.MayRecover)
         {
             await Task.Delay(AskDlmRecovery.Interval);
             if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
             // The node may have rebooted. Fail, so that the daemon waits post_join_delay for it and then asks again.
-            if (response.Member != 0 && response.Member != member)
+            if (response.Member != 0 && response.Member != initialIncarnation)
                 throw new CommandFailure(ExitCode.Unsatisfied, $"node {peer.Id} has joined before it was fenced");
             // Ask for that incarnation to be fenced, unless the peer wins the tie after a split. Zero means no fencing.
-            response = await AskAsync(request with { Fence = peer.Wins ? 0 : member });
+            response = await RequestRecoveryAsync(request with { Fence = peer.Wins ? 0 : initialIncarnation });
         }
 
         return ExitCode.Success;
     }
 
     /// <summary>Reads the id from the line <c>node=ID</c>. Returns zero if there is no such line.</summary>
-    private static int ReadId(TextReader input)
+    private static int ReadNodeId(TextReader input)
     {
         while (input.ReadLine() is { } line)
             if (line.Split('=') is ["node", var text] && int.TryParse(text, CultureInfo.InvariantCulture, out var id))
@@ -51,16 +52,16 @@ internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string,
     /// Checks the DLM's settings, and returns an OCF exit code. A problem is reported as "not installed", because "not
     /// configured" would also stop the DLM on the healthy nodes.
     /// </summary>
-    private async Task<int> CheckAsync()
+    private async Task<int> CheckSettingsAsync()
     {
         var file = File.Exists(DlmSettings.Path) ? await File.ReadAllLinesAsync(DlmSettings.Path) : [];
-        var why = DlmSettings.ObjectionTo(variable("OCF_RESKEY_args") ?? "", file)
-            ?? (await AskAsync(new AskDlmRecovery())).Refusal;
-        if (why == "") return AgentVerdict.Success;
-        await error.WriteLineAsync(AgentRun.ReasonPrefix + why);
+        var problem = DlmSettings.FindProblem(getVariable("OCF_RESKEY_args") ?? "", file)
+            ?? (await RequestRecoveryAsync(new AskDlmRecovery())).Refusal;
+        if (problem == "") return AgentVerdict.Success;
+        await error.WriteLineAsync(AgentRun.ReasonPrefix + problem);
         return AgentVerdict.NotInstalled;
     }
 
-    private async Task<DlmRecoveryTold> AskAsync(AskDlmRecovery request) =>
+    private async Task<DlmRecoveryTold> RequestRecoveryAsync(AskDlmRecovery request) =>
         (await cluster.CallAsync<DlmRecoveryTold>(request, CancellationToken.None)).Parts[0];
 }

@@ -9,11 +9,11 @@ namespace Ocf.StandIns;
 /// A CIB store that is backed by a file or pipe. DRBD's handler prepares its changes in such a file, and <c>ocf agent
 /// test</c> uses one because it has no cluster.
 /// </summary>
-internal sealed class FileCib(string path, string self) : ICibStore
+internal sealed class FileCib(string path, string localNode) : ICibStore
 {
     /// <summary>The errno <c>EWOULDBLOCK</c>, which .NET reports when another process holds the file's lock.</summary>
     private const int WouldBlock = 11;
-    private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan LockRetryDelay = TimeSpan.FromMilliseconds(10);
 
     // Cached, because a pipe can be read only once.
     private XElement? _cib;
@@ -25,8 +25,9 @@ internal sealed class FileCib(string path, string self) : ICibStore
     {
         var cib = await ReadAsync();
         return new AttributesListed(
-            self, CibXml.IsTrue(cib.Get("have-quorum")), ProtocolLevel.Newest, IsCatchingUp: false,
-            [.. CibStatus.NodesOf(cib).Select(at => new AttributeOwner(at.Name, at.Number, at.IsMember, at.IsRemote))],
+            localNode, CibXml.IsTrue(cib.Get("have-quorum")), ProtocolLevel.Newest, IsCatchingUp: false,
+            [.. CibStatus.ReadNodes(cib)
+                .Select(node => new AttributeOwner(node.Name, node.Number, node.IsMember, node.IsRemote))],
             [.. CibAttributes.Read(cib).Where(each => each.Name.Name == name)]);
     }
 
@@ -45,12 +46,12 @@ internal sealed class FileCib(string path, string self) : ICibStore
 
     private async Task EditAsync(Action<XElement> edit)
     {
-        using var exclusive = await LockAsync();
+        using var fileLock = await LockAsync();
         _cib = CibXml.Load(path);
-        var before = new XElement(_cib.Ensure("configuration"));
+        var before = new XElement(_cib.GetOrAdd("configuration"));
         edit(_cib);
         // As in Pacemaker, only a change of the configuration raises the epoch.
-        if (!XNode.DeepEquals(before, _cib.Ensure("configuration")))
+        if (!XNode.DeepEquals(before, _cib.GetOrAdd("configuration")))
             _cib.SetAttributeValue("epoch", _cib.GetNumber("epoch") + 1L);
         var content = System.Text.Encoding.UTF8.GetBytes(CibXml.Format(_cib) + "\n");
         Real.TemporaryFile.Replace(path, stream => stream.Write(content));
@@ -66,7 +67,7 @@ internal sealed class FileCib(string path, string self) : ICibStore
             }
             catch (IOException busy) when (busy.HResult == WouldBlock)
             {
-                await Task.Delay(LockPause);
+                await Task.Delay(LockRetryDelay);
             }
         }
     }

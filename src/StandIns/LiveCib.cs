@@ -8,30 +8,30 @@ using Ocf.Resources;
 namespace Ocf.StandIns;
 
 /// <summary>A CIB store that reads and changes the running cluster through the local node.</summary>
-internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToken limit) : ICibStore
+internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, CancellationToken cancellation) : ICibStore
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
     /// A counter that grows with each change of the bans, so that if two peers ban each other, only one succeeds.
     /// </summary>
-    private static readonly AttributeName Epoch = new(PromotionBan.Scope, "#cib", "epoch");
+    private static readonly AttributeName EpochAttribute = new(PromotionBan.Scope, "#cib", "epoch");
 
-    private readonly AgentRequests _node = new(socket);
+    private readonly AgentNodeClient _node = new(socket);
 
     public Cluster Cluster => field ??= new Cluster(socket);
 
     public bool MayLackAttributes { get; private set; }
 
-    public Task<AttributesListed> ReadAttributesAsync(string name) => ListAsync(name);
+    public Task<AttributesListed> ReadAttributesAsync(string name) => ListAttributesAsync(name);
 
     public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
     {
-        if (!name.IsValid || Math.Max(Bytes(name.Name), Bytes(name.Owner)) > AttributeName.Longest)
+        if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.Longest)
             throw new CommandFailure(ExitCode.Usage, $"a name has 1 to {AttributeName.Longest} bytes, and no '/'");
-        if (Bytes(value ?? "") > StateLimits.Value)
+        if (ByteCount(value ?? "") > StateLimits.Value)
             throw new CommandFailure(ExitCode.Usage, $"a value has at most {StateLimits.Value} bytes");
-        var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), limit);
+        var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), cancellation);
         // A write of the node's own attribute succeeds even if it is not confirmed. The node keeps the value, shows it
         // to its agents, and publishes it when it has quorum.
         var isUnconfirmed = outcome is StateOutcome.Unavailable or StateOutcome.Unknown;
@@ -41,24 +41,24 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
             outcome == StateOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.Unsatisfied,
             $"the cluster has not confirmed {name.Name} of {name.Owner} ({outcome})");
 
-        static int Bytes(string text) => Encoding.UTF8.GetByteCount(text);
+        static int ByteCount(string text) => Encoding.UTF8.GetByteCount(text);
     }
 
     public async Task<XElement> ReadConfigurationAsync() =>
-        XElement.Parse(await _node.GetConfiguredCibAsync(limit));
+        XElement.Parse(await _node.GetConfiguredCibAsync(cancellation));
 
     public async Task<XElement> ReadAsync()
     {
-        var attributes = (await ListAsync(name: null)).Attributes;
+        var attributes = (await ListAttributesAsync(name: null)).Attributes;
         var cib = await ReadConfigurationAsync();
-        var status = await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
+        var status = await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
         CibStatus.Write(cib, status, attributes);
-        cib.SetAttributeValue("epoch", attributes.Find(Epoch) ?? "1");
+        cib.SetAttributeValue("epoch", attributes.Find(EpochAttribute) ?? "1");
         foreach (var (name, value) in attributes)
         {
             // A promotion ban is stored as an attribute, but appears in the CIB as the constraint that created it.
             if (PromotionBan.Read(name, value) is not { } ban) CibAttributes.TryWrite(cib, name, value);
-            else if (CibXml.ResourcesIn(cib).WithId(ban.Group) is not null)
+            else if (CibXml.ResourcesIn(cib).FindById(ban.Group) is not null)
                 cib.Section("constraints").Add(CibXml.Parse(ban.Source));
         }
 
@@ -67,11 +67,11 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
 
     public async Task EditConstraintsAsync(Action<XElement> edit)
     {
-        var view = await ListAsync("");
+        var view = await ListAttributesAsync("");
         if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
         if (view.Level < FeatureLevel.PromotionBans)
             throw new UnsupportedCall($"cibadmin with a constraint below protocol level {FeatureLevel.PromotionBans}");
-        while (!await TryEditAsync(edit)) await Task.Delay(Pause, limit);
+        while (!await TryEditAsync(edit)) await Task.Delay(RetryDelay, cancellation);
     }
 
     /// <summary>
@@ -80,21 +80,21 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
     /// </summary>
     private async Task<bool> TryEditAsync(Action<XElement> edit)
     {
-        var stored = await Cluster.State.ListAsync($"{AttributeName.Prefix}{PromotionBan.Scope}/", limit);
-        var epoch = stored.FirstOrDefault(entry => entry.Key == Epoch.Key);
+        var storedBans = await Cluster.State.ListAsync($"{AttributeName.Prefix}{PromotionBan.Scope}/", cancellation);
+        var epoch = storedBans.FirstOrDefault(entry => entry.Key == EpochAttribute.Key);
         var before = await ReadAsync();
         if (before.Get("epoch") != (epoch?.Value ?? "1")) return false;
         var after = new XElement(before);
         var writes = new Dictionary<string, string?>();
         edit(after);
-        foreach (var id in CibPatch.OnlyIn(before, after).Select(removed => removed.Get("id")))
+        foreach (var id in CibPatch.ConstraintsOnlyIn(before, after).Select(removed => removed.Get("id")))
         {
-            var entry = stored.FirstOrDefault(each => AttributeName.Of(each.Key)?.Name == id)
+            var entry = storedBans.FirstOrDefault(each => AttributeName.Of(each.Key)?.Name == id)
                 ?? throw new UnsupportedCall("cibadmin on a constraint of the cluster file or of an operator");
             writes[entry.Key] = null;
         }
 
-        foreach (var added in CibPatch.OnlyIn(after, before))
+        foreach (var added in CibPatch.ConstraintsOnlyIn(after, before))
         {
             var ban = BanConstraint.Read(added, after)
                 ?? throw new UnsupportedCall("cibadmin with a constraint that is no ban of a clone's promoted role");
@@ -102,21 +102,21 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
         }
 
         if (writes.Count == 0) return true;
-        writes[Epoch.Key] = $"{before.GetNumber("epoch") + 1}";
-        var expected = new Dictionary<string, ulong> { [Epoch.Key] = epoch?.Revision ?? 0 };
-        return await Cluster.State.TryChangeAsync(expected, writes, limit) is not null;
+        writes[EpochAttribute.Key] = $"{before.GetNumber("epoch") + 1}";
+        var expectedRevisions = new Dictionary<string, ulong> { [EpochAttribute.Key] = epoch?.Revision ?? 0 };
+        return await Cluster.State.TryChangeAsync(expectedRevisions, writes, cancellation) is not null;
     }
 
     /// <summary>Reads attributes, and repeats the read for as long as the <see cref="ReadPolicy"/> demands.</summary>
     /// <param name="name">Null for all attributes, and empty for none.</param>
-    private async Task<AttributesListed> ListAsync(string? name)
+    private async Task<AttributesListed> ListAttributesAsync(string? name)
     {
         while (true)
         {
-            var view = await _node.GetAttributesAsync(name, limit);
+            var view = await _node.GetAttributesAsync(name, cancellation);
             MayLackAttributes = view.IsIncomplete;
-            if (name == "" || !reads.WaitsFor(view)) return view;
-            await Task.Delay(Pause, limit);
+            if (name == "" || !readPolicy.ShouldRetry(view)) return view;
+            await Task.Delay(RetryDelay, cancellation);
         }
     }
 }

@@ -18,15 +18,16 @@ internal static class MonitorTool
     {
         var cib = await store.ReadAsync();
         var status = new ClusterStatus(
-            View: 0, CibXml.IsTrue(cib.Get("have-quorum")), [.. CibStatus.NodesOf(cib)], [.. ResourcesOf(cib)])
+            View: 0, CibXml.IsTrue(cib.Get("have-quorum")), [.. CibStatus.ReadNodes(cib)], [.. ReadResources(cib)])
         {
-            Details = StatusDetails.Empty with { Bans = [.. BansOf(cib)] },
+            Details = StatusDetails.Empty with { Bans = [.. ReadBans(cib)] },
         };
         if (!call.Has("as-xml") && call["output-as"] != "xml")
         {
             // Without fencing a lost node counts as off.
-            var fences = CibXml.IsTrue(CibXml.ValueOf(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
-            var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && fences });
+            var isFencingEnabled =
+                CibXml.IsTrue(CibXml.FindPairValue(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
+            var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && isFencingEnabled });
             WriteNodes(status, [.. nodes.Where(node => IsSelected(node.Name))], output);
             return;
         }
@@ -34,25 +35,25 @@ internal static class MonitorTool
         var result = StatusXml.Build(status, DateTimeOffset.UtcNow);
         // The CIB has no histories, and an empty one would claim that nothing has failed.
         result.Elements().Where(each => $"{each.Name}" is "node_history" or "failures" or "fence_history").Remove();
-        result.Ensure("resources").AddAfterSelf(AttributesOf(cib));
+        result.GetOrAdd("resources").AddAfterSelf(BuildNodeAttributes(cib));
         result.SetAttributeValue("request", call.ToString());
-        if (result.Ensure("nodes").Elements().WithId(cib.Get("dc-uuid")) is { } coordinator)
+        if (result.GetOrAdd("nodes").Elements().FindById(cib.Get("dc-uuid")) is { } coordinator)
         {
             coordinator.SetAttributeValue("is_dc", true);
-            result.Ensure("summary").Ensure("current_dc").ReplaceWith(CibXml.Create(
+            result.GetOrAdd("summary").GetOrAdd("current_dc").ReplaceWith(CibXml.Create(
                 "current_dc", "present", true, "version", Version, "name", coordinator.Get("name"),
                 "id", coordinator.Get("id"), "with_quorum", status.IsQuorate));
         }
 
         if (call.ListsOnlyNodes) result.Elements().Where(each => $"{each.Name}" is not ("nodes" or "status")).Remove();
-        result.Ensure("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
+        result.GetOrAdd("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
         // The legacy format has another root, and lacks the final status element.
         if (call.Has("as-xml"))
             result = new("crm_mon", new XAttribute("version", Version), result.Elements().SkipLast(1));
         output.WriteLine(CibXml.Format(result));
 
         bool IsSelected(string node) =>
-            call["node"] is not { } wanted || wanted.Equals(node, StringComparison.OrdinalIgnoreCase);
+            call["node"] is not { } selectedNode || selectedNode.Equals(node, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>
@@ -63,9 +64,9 @@ internal static class MonitorTool
     {
         if (nodes.Length > 0) output.WriteLine("Node List:");
         nodes = [.. nodes.OrderBy(node => node.Name, StringComparer.OrdinalIgnoreCase)];
-        var byState = nodes.ToLookup(StateOf);
-        foreach (var node in nodes.Where(node => StateOf(node) is not ("Online" or "OFFLINE")))
-            output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {StateOf(node)}");
+        var byState = nodes.ToLookup(DescribeState);
+        foreach (var node in nodes.Where(node => DescribeState(node) is not ("Online" or "OFFLINE")))
+            output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {DescribeState(node)}");
         foreach (var isRemote in (bool[])[false, true])
         foreach (var state in (string[])["Online", "OFFLINE"])
         {
@@ -74,13 +75,14 @@ internal static class MonitorTool
                 output.WriteLine($"  * {(isRemote ? "Remote" : "")}{state}: [ {string.Join(' ', names)} ]");
         }
 
-        string StateOf(NodeSummary node) => node switch
+        string DescribeState(NodeSummary node) => node switch
         {
             { IsUnclean: true } => "UNCLEAN (offline)",
             { IsMember: false, IsStandby: true } => "OFFLINE (standby)",
             { IsMember: false, IsInMaintenance: true } => "OFFLINE (maintenance)",
             { IsMember: false } => "OFFLINE",
-            { IsStandby: true } when status.Resources.Any(each => each.Instances.Any(at => at.Node == node.Name)) =>
+            { IsStandby: true }
+                when status.Resources.Any(each => each.Instances.Any(instance => instance.Node == node.Name)) =>
                 "standby (with active resources)",
             { IsStandby: true } => "standby",
             { IsInMaintenance: true } => "maintenance",
@@ -88,7 +90,7 @@ internal static class MonitorTool
         };
     }
 
-    private static IEnumerable<ResourceSummary> ResourcesOf(XElement cib) =>
+    private static IEnumerable<ResourceSummary> ReadResources(XElement cib) =>
         from primitive in cib.Section("resources").Descendants("primitive")
         where primitive.Get("class") != "stonith"
         let id = primitive.Get("id")
@@ -98,21 +100,21 @@ internal static class MonitorTool
         select new ResourceSummary(
             id,
             groupId,
-            IsDisabled: CibXml.MetaOf(primitive, "target-role") == "Stopped",
-            IsManaged: CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"),
+            IsDisabled: CibXml.FindMetaAttribute(primitive, "target-role") == "Stopped",
+            IsManaged: CibXml.IsTrue(CibXml.FindMetaAttribute(primitive, "is-managed") ?? "true"),
             Obstacle: "",
-            [.. CibStatus.InstancesOf(cib, id)],
+            [.. CibStatus.ReadInstances(cib, id)],
             agent,
             MigrationThreshold: 0,
             clone is null ? null : ReadClone(clone));
 
     private static CloneSummary ReadClone(XElement clone) => new(
         clone.Get("id"),
-        CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique")),
-        CibXml.IsTrue(CibXml.MetaOf(clone, "promotable")));
+        CibXml.IsTrue(CibXml.FindMetaAttribute(clone, "globally-unique")),
+        CibXml.IsTrue(CibXml.FindMetaAttribute(clone, "promotable")));
 
     /// <summary>Reads the constraints with a negative score, and a ban for each node that a DRBD rule covers.</summary>
-    private static IEnumerable<LocationSummary> BansOf(XElement cib)
+    private static IEnumerable<LocationSummary> ReadBans(XElement cib)
     {
         foreach (var location in cib.Section("constraints").Elements("rsc_location"))
         {
@@ -122,13 +124,14 @@ internal static class MonitorTool
                     location.Get("id"), resource, location.Get("node"), Score.Parse(score) ?? 0,
                     IsPromotedOnly: location.Get("role") is "Promoted" or "Master");
             if (BanConstraint.Read(location, cib) is not { } ban) continue;
-            foreach (var node in CibStatus.NodesOf(cib).Where(each => ban.Covers(each.Name)))
+            foreach (var node in CibStatus.ReadNodes(cib).Where(each => ban.Covers(each.Name)))
                 yield return new(
-                    location.Ensure("rule").Get("id"), resource, node.Name, Score.MinusInfinity, IsPromotedOnly: true);
+                    location.GetOrAdd("rule").Get("id"), resource, node.Name, Score.MinusInfinity,
+                    IsPromotedOnly: true);
         }
     }
 
-    private static XElement AttributesOf(XElement cib) => new(
+    private static XElement BuildNodeAttributes(XElement cib) => new(
         "node_attributes",
         from each in CibAttributes.Read(cib)
         where each.Name.Scope is AttributeName.Transient or AttributeName.Permanent

@@ -28,13 +28,13 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
     public static ReadPolicy For(AgentCaller caller)
     {
         if (caller.Action is null or "stop" or "demote") return NoWait;
-        _ = long.TryParse(caller.Meta("timeout"), CultureInfo.InvariantCulture, out var timeoutMs);
+        _ = long.TryParse(caller.GetMetaAttribute("timeout"), CultureInfo.InvariantCulture, out var timeoutMs);
         var deadline = Environment.TickCount64 + (timeoutMs / 2) - MillisecondsInAction();
         return new(isUnlimited: caller.Action is "start" or "promote", deadline);
     }
 
     /// <summary>Whether the read must be repeated, because this answer may be out of date.</summary>
-    public bool WaitsFor(AttributesListed view)
+    public bool ShouldRetry(AttributesListed view)
     {
         if (view.IsCatchingUp && isUnlimited) return true;
         var mayBeOutdated = view.IsCatchingUp || view.IsIncomplete;
@@ -46,7 +46,8 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
     /// its calls share one deadline.
     /// </summary>
     private static long MillisecondsInAction() =>
-        ProcessEntry.Find(Environment.ProcessId) is { } own && ProcessEntry.Find(own.Session) is { } agent
-            ? (long)(own.Start - agent.Start) * MillisecondsPerTick
+        ProcessEntry.Find(Environment.ProcessId) is { } thisProcess
+            && ProcessEntry.Find(thisProcess.Session) is { } agent
+            ? (long)(thisProcess.Start - agent.Start) * MillisecondsPerTick
             : 0;
 }

@@ -14,26 +14,26 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     /// <summary>The resource's id, without the instance number of a clone.</summary>
     private string Id => call.Require("resource").Split(':')[0];
 
-    public Task RunAsync(CancellationToken limit)
+    public Task RunAsync(CancellationToken cancellation)
     {
         if (call.Has("locate")) return LocateAsync();
-        if (call.Has("ban")) return BanAsync(limit);
-        if (call.Has("fail")) return FailAsync(limit);
-        if (call["get-parameter"] is { } wanted) return GetAsync(wanted);
+        if (call.Has("ban")) return BanAsync(cancellation);
+        if (call.Has("fail")) return FailAsync(cancellation);
+        if (call["get-parameter"] is { } parameter) return PrintParameterAsync(parameter);
         var name = call["set-parameter"] ?? call["delete-parameter"];
         if (name is null) throw new UnsupportedCall(call.ToString());
         var value = call.Has("set-parameter") ? call.Require("parameter-value") : null;
         return SetUtilizationAsync(name, value);
     }
 
-    private XElement FindIn(XElement cib) => CibXml.ResourcesIn(cib).WithId(Id)
+    private XElement RequireResource(XElement cib) => CibXml.ResourcesIn(cib).FindById(Id)
         ?? throw new CommandFailure(ExitCode.NoSuchObject, $"Resource '{Id}' not found");
 
     private async Task LocateAsync()
     {
         var cib = await store.ReadAsync();
-        var instances = FindIn(cib).DescendantsAndSelf("primitive")
-            .SelectMany(each => CibStatus.InstancesOf(cib, each.Get("id"))).DistinctBy(each => each.Node).ToList();
+        var instances = RequireResource(cib).DescendantsAndSelf("primitive")
+            .SelectMany(each => CibStatus.ReadInstances(cib, each.Get("id"))).DistinctBy(each => each.Node).ToList();
         if (instances.Count == 0 && !call.Has("quiet")) terminal.Error.WriteLine($"resource {Id} is NOT running");
         foreach (var (node, state, _, _) in instances)
         {
@@ -46,25 +46,25 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     /// Bans the resource from a node. Returns once the ban is committed, because the cluster cannot carry it out until
     /// the calling agent exits.
     /// </summary>
-    private async Task BanAsync(CancellationToken limit)
+    private async Task BanAsync(CancellationToken cancellation)
     {
         var view = await store.ReadAttributesAsync("");
-        var node = view.NodeNamed(call["node"]).Name;
-        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
+        var node = view.ResolveNode(call["node"]).Name;
+        var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
         // A ban applies to the whole group. The caller may name a member of the group, or the clone around it.
         var group = status.Resources.FirstOrDefault(each => each.Id == Id || $"{each.Group}-clone" == Id)?.Group ?? Id;
-        await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, limit);
+        await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, cancellation);
     }
 
-    private async Task FailAsync(CancellationToken limit)
+    private async Task FailAsync(CancellationToken cancellation)
     {
         var view = await store.ReadAttributesAsync("");
-        if (view.NodeNamed(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
-        if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
+        if (view.ResolveNode(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
+        if (Id != caller.Resource) RequireResource(await store.ReadConfigurationAsync());
         try
         {
             var isAccepted = await store.Cluster.Health.Of(Id)
-                .ReportAsync(ResourceHealth.Failed, call.ToString(), evidence: "", limit);
+                .ReportAsync(ResourceHealth.Failed, call.ToString(), evidence: "", cancellation);
             if (!isAccepted)
                 throw new CommandFailure(ExitCode.NotReached, $"{Id} does not run here, or is under maintenance");
         }
@@ -74,37 +74,38 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         }
     }
 
-    private async Task GetAsync(string name)
+    private async Task PrintParameterAsync(string name)
     {
-        if (await FindAsync(name) is { } value) terminal.Output.WriteLine(value);
+        if (await FindParameterAsync(name) is { } value) terminal.Output.WriteLine(value);
         else terminal.Error.WriteLine($"Attribute '{name}' not found for '{Id}'");
     }
 
-    private async Task<string?> FindAsync(string name)
+    private async Task<string?> FindParameterAsync(string name)
     {
         // Prefer the agent's own environment. PAF, the PostgreSQL agent, asks in every action, even for a resource that
         // is not yet or no longer configured.
-        if (call.Has("meta") && Id == caller.Resource && caller.Meta(name) is { } own) return own;
-        if (call.Has("meta")) return CibXml.MetaOf(FindIn(await store.ReadAsync()), name);
+        if (call.Has("meta") && Id == caller.Resource && caller.GetMetaAttribute(name) is { } fromEnvironment)
+            return fromEnvironment;
+        if (call.Has("meta")) return CibXml.FindMetaAttribute(RequireResource(await store.ReadAsync()), name);
         if (call.Has("utilization"))
         {
             var view = await store.ReadAttributesAsync(name);
-            if (view.Attributes.Find(UtilizationOf(name)) is { } amount) return amount;
+            if (view.Attributes.Find(UtilizationAttribute(name)) is { } amount) return amount;
         }
 
-        var kind = call.Has("utilization") ? "utilization" : "instance_attributes";
-        var resource = FindIn(await store.ReadConfigurationAsync());
-        return CibXml.ValueOf(resource.AncestorsAndSelf().Elements(kind), name);
+        var setName = call.Has("utilization") ? "utilization" : "instance_attributes";
+        var resource = RequireResource(await store.ReadConfigurationAsync());
+        return CibXml.FindPairValue(resource.AncestorsAndSelf().Elements(setName), name);
     }
 
-    private AttributeName UtilizationOf(string name) => new(CibAttributes.ResourceUtilization, Id, name);
+    private AttributeName UtilizationAttribute(string name) => new(CibAttributes.ResourceUtilization, Id, name);
 
     private async Task SetUtilizationAsync(string name, string? value)
     {
-        if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
+        if (Id != caller.Resource) RequireResource(await store.ReadConfigurationAsync());
         var view = await store.ReadAttributesAsync(name);
-        await store.SetAsync(view, UtilizationOf(name), value);
-        var isNew = view.Attributes.Find(UtilizationOf(name)) is null;
+        await store.SetAsync(view, UtilizationAttribute(name), value);
+        var isNew = view.Attributes.Find(UtilizationAttribute(name)) is null;
         var option = $"id={Id}-utilization-{name}";
         if (call.Has("quiet") || (isNew && value is null)) return;
         terminal.Output.WriteLine(value is null

@@ -8,24 +8,25 @@ namespace Ocf.StandIns;
 /// The entry point of <c>ocf</c> when it is started under the name of one of Pacemaker's tools, which resource agents
 /// call. It runs the matching stand-in.
 /// </summary>
-/// <param name="variable">Reads the environment.</param>
-internal sealed class StandInProgram(Terminal terminal, Func<string, string?> variable)
+/// <param name="getVariable">Reads the environment.</param>
+internal sealed class StandInProgram(Terminal terminal, Func<string, string?> getVariable)
 {
-    private const int MaxReported = 200;
+    private const int MaxReportedCallLength = 200;
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly AgentCaller _caller = new(variable);
-    private readonly string? _socket = variable("OCF_SOCKET") is { Length: > 0 } named ? named : null;
+    private readonly AgentCaller _caller = new(getVariable);
+    private readonly string? _socket = getVariable("OCF_SOCKET") is { Length: > 0 } named ? named : null;
 
     /// <summary>
     /// Returns the tool name under which this process was started, or null for any other name. It reads <c>/proc</c>,
     /// because the runtime's own arguments have the symbolic link resolved.
     /// </summary>
-    public static string? ToolOfProcess()
+    public static string? GetInvokedToolName()
     {
-        const string arguments = "/proc/self/cmdline";
-        var name = File.Exists(arguments) ? Path.GetFileName(File.ReadAllText(arguments).Split('\0')[0]) : "";
+        const string commandLinePath = "/proc/self/cmdline";
+        var name =
+            File.Exists(commandLinePath) ? Path.GetFileName(File.ReadAllText(commandLinePath).Split('\0')[0]) : "";
         return Array.IndexOf(AgentCommands.Names, name) < 0 ? null : name;
     }
 
@@ -33,38 +34,38 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
     public static bool IsLinkedAt(string path) =>
         Path.GetFileName(new FileInfo(path).LinkTarget) == Path.GetFileName(AgentCommands.Program);
 
-    public async Task<int> RunAsync(string tool, IReadOnlyList<string> words)
+    public async Task<int> RunAsync(string tool, IReadOnlyList<string> arguments)
     {
-        using var limit = new CancellationTokenSource();
-        ICibStore store = variable("CIB_file") is { Length: > 0 } path
+        using var cancellation = new CancellationTokenSource();
+        ICibStore store = getVariable("CIB_file") is { Length: > 0 } path
             ? new FileCib(path, _caller.Node ?? Environment.MachineName)
-            : new LiveCib(_socket, ReadPolicy.For(_caller), limit.Token);
+            : new LiveCib(_socket, ReadPolicy.For(_caller), cancellation.Token);
         try
         {
             if (tool == DlmLaunch.Helper)
-                return await new DlmStonith(store.Cluster, terminal.Error, variable).RunAsync(words, Console.In);
-            var call = new ToolCall(tool, [.. words.Select(PlainText.Clean)]);
+                return await new DlmStonith(store.Cluster, terminal.Error, getVariable).RunAsync(arguments, Console.In);
+            var call = new ToolCall(tool, [.. arguments.Select(PlainText.Clean)]);
             // Many agents treat a failed query as an empty answer, so by default only their action's timeout ends a
             // call.
-            if (call["timeout"] is { } timeout) limit.CancelAfter(AttributeTools.DurationOf(timeout));
-            else if (_caller.Action is null) limit.CancelAfter(DefaultTimeout);
-            return await DispatchAsync(call, store, limit.Token);
+            if (call["timeout"] is { } timeout) cancellation.CancelAfter(AttributeTools.ParseDuration(timeout));
+            else if (_caller.Action is null) cancellation.CancelAfter(DefaultTimeout);
+            return await DispatchAsync(call, store, cancellation.Token);
         }
         catch (UnsupportedCall unsupported)
         {
             terminal.Error.WriteLine($"{tool}: Ocf does not support '{unsupported.Message}'");
-            if (store is LiveCib || _socket is not null) await ReportAsync(tool, unsupported.Message);
+            if (store is LiveCib || _socket is not null) await ReportUnsupportedCallAsync(tool, unsupported.Message);
             return UnsupportedCall.ExitCode;
         }
         catch (Exception fault) when (ExitCodeOf(fault) is { } code)
         {
-            var why = code == ExitCode.Timeout ? "the cluster has not answered in time" : fault.Message;
-            terminal.Error.WriteLine($"{tool}: {why}");
+            var message = code == ExitCode.Timeout ? "the cluster has not answered in time" : fault.Message;
+            terminal.Error.WriteLine($"{tool}: {message}");
             return code;
         }
     }
 
-    private static int? ExitCodeOf(Exception fault) => ExitCode.Of(fault) ?? fault switch
+    private static int? ExitCodeOf(Exception fault) => ExitCode.FromException(fault) ?? fault switch
     {
         CommandFailure failure => failure.ExitCode,
         OperationCanceledException => ExitCode.Timeout,
@@ -73,15 +74,15 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         _ => null,
     };
 
-    private async Task<int> DispatchAsync(ToolCall call, ICibStore store, CancellationToken limit)
+    private async Task<int> DispatchAsync(ToolCall call, ICibStore store, CancellationToken cancellation)
     {
-        if (call.Incomplete is { } option) throw new CommandFailure(ExitCode.Usage, $"{option} needs a value");
-        if (call.Tool == "ha_logger") return Log(call);
+        if (call.OptionWithoutValue is { } option) throw new CommandFailure(ExitCode.Usage, $"{option} needs a value");
+        if (call.Tool == "ha_logger") return RunHaLogger(call);
         if (call.Operands is [var operand, ..]) throw new CommandFailure(ExitCode.Usage, $"'{operand}' is no option");
         if (call.UnsupportedForm is { } form) throw new UnsupportedCall(form);
         if (call.Tool == "crm_diff" && !call.Has("version")) return CibPatch.Diff(call, terminal.Output);
 
-        var attributes = new AttributeTools(call, store, _caller, terminal.Output, limit);
+        var attributes = new AttributeTools(call, store, _caller, terminal.Output, cancellation);
         var run = call.Tool switch
         {
             // Agents ask for the version to learn which options they may use.
@@ -89,10 +90,10 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
             "crm_master" or "crm_attribute" => attributes.RunCrmAttributeAsync(),
             "attrd_updater" => attributes.RunAttrdUpdaterAsync(),
             "crm_node" => NodeTools.RunCrmNodeAsync(call, store, _caller, terminal.Output),
-            "crmadmin" => NodeTools.RunCrmadminAsync(call, store, terminal.Output, limit),
-            "stonith_admin" => NodeTools.RunStonithAdminAsync(call, store, limit),
+            "crmadmin" => NodeTools.RunCrmadminAsync(call, store, terminal.Output, cancellation),
+            "stonith_admin" => NodeTools.RunStonithAdminAsync(call, store, cancellation),
             "crm_mon" => MonitorTool.RunAsync(call, store, terminal.Output),
-            "crm_resource" => new ResourceTool(call, store, _caller, terminal).RunAsync(limit),
+            "crm_resource" => new ResourceTool(call, store, _caller, terminal).RunAsync(cancellation),
             "cibadmin" => new CibTool(call, store, terminal).RunAsync(),
             _ => throw new UnsupportedCall(call.ToString()),
         };
@@ -100,9 +101,9 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         return ExitCode.Success;
     }
 
-    private int Log(ToolCall call)
+    private int RunHaLogger(ToolCall call)
     {
-        var tag = variable("HA_LOGTAG") ?? call["tag"] ?? "ocf-agent";
+        var tag = getVariable("HA_LOGTAG") ?? call["tag"] ?? "ocf-agent";
         return ChildProcess.Run("logger", "-t", tag, "--", string.Join(' ', call.Operands));
     }
 
@@ -110,17 +111,18 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
     /// Records an unsupported call in an attribute, so that the status on every node shows it. Agents often discard
     /// error output.
     /// </summary>
-    private async Task ReportAsync(string tool, string call)
+    private async Task ReportUnsupportedCallAsync(string tool, string call)
     {
-        using var limit = new CancellationTokenSource(ReportTimeout);
-        var cluster = new LiveCib(_socket, ReadPolicy.NoWait, limit.Token);
-        var who = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
+        using var cancellation = new CancellationTokenSource(ReportTimeout);
+        var cluster = new LiveCib(_socket, ReadPolicy.NoWait, cancellation.Token);
+        var callerDescription = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
         try
         {
             var view = await cluster.ReadAttributesAsync("");
             var name = new AttributeName(
                 AttributeName.Transient, view.Node, $"{AttributeName.UnsupportedCall}-{_caller.Resource ?? tool}");
-            var text = $"{who} called '{call[..Math.Min(call.Length, MaxReported)]}', which Ocf does not support";
+            var text =
+                $"{callerDescription} called '{call[..Math.Min(call.Length, MaxReportedCallLength)]}', which Ocf does not support";
             await cluster.SetAsync(view, name, text);
         }
         catch (Exception fault) when (ExitCodeOf(fault) is not null)

@@ -23,48 +23,48 @@ internal static class StatusXml
     {
         using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         var result = Build(status, now);
-        var verdict = status.Judge();
+        var verdict = status.EvaluateHealth();
         var findings = verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct();
         result.AddFirst(
             new XComment($" health: {verdict.Level.Word()} "),
-            findings.Select(text => new XComment($" finding: {Printable(text)} ")));
+            findings.Select(text => new XComment($" finding: {ReplaceInvalidXmlChars(text)} ")));
         result.Save(xml);
     }
 
     public static XElement Build(ClusterStatus status, DateTimeOffset now)
     {
-        var rows = ResourceRow.AllOf(status);
-        var failures = ResourceRow.FailuresOf(status);
+        var rows = ResourceRow.ListRows(status);
+        var failures = ResourceRow.ListFailures(status);
         return Element(
             "pacemaker-result", ("api-version", ApiVersion), ("request", "ocf status -o xml"),
-            status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
-            Summary(status, rows, now),
-            Element("nodes", status.Nodes.Select(node => Node(status, rows, node))),
+            status.Warnings.Select(warning => new XComment($" warning: {ReplaceInvalidXmlChars(warning)} ")),
+            BuildSummary(status, rows, now),
+            Element("nodes", status.Nodes.Select(node => BuildNode(status, rows, node))),
             BuildResources(status, rows),
-            status.Attributes is { } attributes ? Attributes(attributes) : null,
-            Element("node_history", failures.GroupBy(failure => failure.Instance.Node).Select(FailCounts)),
-            Element("failures", failures.Select(each => Failure(each.Resource.Id, each.Instance))),
-            Element("fence_history", status.Details.Fencing.Select(FenceEvent)),
-            Element("bans", status.Details.Bans.Select(Ban)),
+            status.Attributes is { } attributes ? BuildAttributes(attributes) : null,
+            Element("node_history", failures.GroupBy(failure => failure.Instance.Node).Select(BuildFailCounts)),
+            Element("failures", failures.Select(each => BuildFailure(each.Resource.Id, each.Instance))),
+            Element("fence_history", status.Details.Fencing.Select(BuildFenceEvent)),
+            Element("bans", status.Details.Bans.Select(BuildBan)),
             Element("status", ("code", 0), ("message", "OK")));
     }
 
     /// <summary>Builds the list of resources, with one entry for each clone, group or standalone resource.</summary>
     private static XElement BuildResources(ClusterStatus status, IReadOnlyList<ResourceRow> rows)
     {
-        var entries = rows.GroupBy(each => each.Resource.InClone?.Id ?? NameOf(each));
+        var entries = rows.GroupBy(each => each.Resource.InClone?.Id ?? GroupIdOf(each));
         return Element("resources", entries.Select(lines => lines.First().Resource.InClone is { } clone
-            ? Clone(status, clone, lines)
-            : Group(status, lines)));
+            ? BuildClone(status, clone, lines)
+            : BuildGroup(status, lines)));
     }
 
-    private static XElement Summary(
+    private static XElement BuildSummary(
         ClusterStatus status, IReadOnlyList<ResourceRow> rows, DateTimeOffset now) => Element(
         "summary",
         Element("stack", ("type", "ocf")),
         BuildCoordinator(status),
-        Element("last_update", ("time", Words.TimeOf(now.ToUnixTimeSeconds()))),
-        LastChange(status.Details),
+        Element("last_update", ("time", HumanFormat.UnixTime(now.ToUnixTimeSeconds()))),
+        BuildLastChange(status.Details),
         Element("nodes_configured", ("number", status.Nodes.Count)),
         Element(
             "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
@@ -75,58 +75,60 @@ internal static class StatusXml
         if (status.Coordinator == "") return Element("current_dc", ("present", false));
         return Element(
             "current_dc", ("present", true), ("version", status.Details.Version), ("name", status.Coordinator),
-            ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate));
+            ("id", NodeIdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate));
     }
 
-    private static XElement Attributes(IReadOnlyList<Groups.ListedAttribute> all) => Element(
-        "node_attributes", all.GroupBy(each => each.Name.Owner).Select(node => Element(
+    private static XElement BuildAttributes(IReadOnlyList<Groups.ListedAttribute> attributes) => Element(
+        "node_attributes", attributes.GroupBy(each => each.Name.Owner).Select(node => Element(
             "node", ("name", node.Key),
             node.Select(each => Element("attribute", ("name", each.Name.Name), ("value", each.Value))))));
 
-    private static XElement LastChange(StatusDetails details)
+    private static XElement BuildLastChange(StatusDetails details)
     {
         // The author has the form user@node.
-        var by = details.ChangedBy.Split('@', 2);
+        var authorParts = details.ChangedBy.Split('@', 2);
         return Element(
-            "last_change", ("time", details.ChangedAt == 0 ? "" : Words.TimeOf(details.ChangedAt)),
-            ("user", by[0]), ("client", by[0] == "" ? "" : "ocf"), ("origin", by.ElementAtOrDefault(1) ?? ""));
+            "last_change", ("time", details.ChangedAt == 0 ? "" : HumanFormat.UnixTime(details.ChangedAt)),
+            ("user", authorParts[0]), ("client", authorParts[0] == "" ? "" : "ocf"),
+            ("origin", authorParts.ElementAtOrDefault(1) ?? ""));
     }
 
-    private static XAttribute? Time(string name, long seconds) =>
-        seconds == 0 ? null : new XAttribute(name, Words.TimeOf(seconds));
+    private static XAttribute? BuildTimeAttribute(string name, long seconds) =>
+        seconds == 0 ? null : new XAttribute(name, HumanFormat.UnixTime(seconds));
 
-    private static XElement Node(ClusterStatus status, IReadOnlyList<ResourceRow> rows, NodeSummary node) => Element(
-        "node", ("name", node.Name), ("id", node.Number),
-        ("online", node.IsMember),
-        ("standby", node.Condition == NodeCondition.Standby), ("standby_onfail", false),
-        ("maintenance", node.Condition == NodeCondition.Maintenance), ("pending", node.IsPending),
-        ("unclean", node.IsUnclean), ("shutdown", false),
-        ("expected_up", node.Condition != NodeCondition.Offline), ("is_dc", node.Name == status.Coordinator),
-        ("resources_running", rows.Count(resource => resource.Node == node.Name)),
-        ("type", node.IsRemote ? "remote" : "member"));
+    private static XElement BuildNode(ClusterStatus status, IReadOnlyList<ResourceRow> rows, NodeSummary node) =>
+        Element(
+            "node", ("name", node.Name), ("id", node.Number),
+            ("online", node.IsMember),
+            ("standby", node.Condition == NodeCondition.Standby), ("standby_onfail", false),
+            ("maintenance", node.Condition == NodeCondition.Maintenance), ("pending", node.IsPending),
+            ("unclean", node.IsUnclean), ("shutdown", false),
+            ("expected_up", node.Condition != NodeCondition.Offline), ("is_dc", node.Name == status.Coordinator),
+            ("resources_running", rows.Count(resource => resource.Node == node.Name)),
+            ("type", node.IsRemote ? "remote" : "member"));
 
-    private static string NameOf(ResourceRow line) => line.Resource.Group;
+    private static string GroupIdOf(ResourceRow row) => row.Resource.Group;
 
     /// <summary>
     /// Builds the element of a clone. In an anonymous clone of a group, the members on one node form one instance.
     /// </summary>
-    private static XElement Clone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> lines)
+    private static XElement BuildClone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> lines)
     {
         var instances = clone.IsUnique
-            ? lines.GroupBy(NameOf)
+            ? lines.GroupBy(GroupIdOf)
             : lines.GroupBy(each => each.Node).SelectMany(
-                (onNode, number) => onNode.GroupBy(each => $"{NameOf(each)}:{number}"));
+                (onNode, number) => onNode.GroupBy(each => $"{GroupIdOf(each)}:{number}"));
         return Element(
             "clone", ("id", clone.Id), ("multi_state", clone.IsPromotable), ("unique", clone.IsUnique),
             ("managed", lines.All(each => each.IsManaged)), ("disabled", lines.All(each => each.Resource.IsDisabled)),
             ("failed", lines.Any(each => each.IsFailed)), ("failure_ignored", false),
-            instances.Select(members => Group(status, members)));
+            instances.Select(members => BuildGroup(status, members)));
     }
 
     /// <summary>Builds a group's element, or returns the bare resource elements if they are in no group.</summary>
-    private static object Group(ClusterStatus status, IGrouping<string, ResourceRow> members)
+    private static object BuildGroup(ClusterStatus status, IGrouping<string, ResourceRow> members)
     {
-        var lines = members.Select(member => Resource(status, member));
+        var lines = members.Select(member => BuildResource(status, member));
         if (members.First().Group == "") return lines;
         return Element(
             "group", ("id", members.Key), ("number_resources", members.Count()),
@@ -134,7 +136,7 @@ internal static class StatusXml
             ("disabled", members.First().Resource.IsDisabled), lines);
     }
 
-    private static XElement Resource(ClusterStatus status, ResourceRow row) => Element(
+    private static XElement BuildResource(ClusterStatus status, ResourceRow row) => Element(
         "resource", ("id", row.Resource.Id), ("resource_agent", row.Resource.Agent),
         ("role", row is { State: ResourceState.Started, Resource.InClone.IsPromotable: true }
             ? "Unpromoted"
@@ -142,9 +144,12 @@ internal static class StatusXml
         ("target_role", row.Resource.IsDisabled ? "Stopped" : "Started"), ("active", row.Node != ""),
         ("orphaned", false), ("blocked", row.IsBlocked), ("managed", row.IsManaged),
         ("failed", row.IsFailed), ("failure_ignored", false), ("nodes_running_on", row.Node == "" ? 0 : 1),
-        row.Node == "" ? null : Element("node", ("name", row.Node), ("id", IdOf(status, row.Node)), ("cached", true)));
+        row.Node == ""
+            ? null
+            : Element("node", ("name", row.Node), ("id", NodeIdOf(status, row.Node)), ("cached", true)));
 
-    private static XElement FailCounts(IGrouping<string, (ResourceSummary Resource, InstanceSummary Instance)> node) =>
+    private static XElement BuildFailCounts(
+        IGrouping<string, (ResourceSummary Resource, InstanceSummary Instance)> node) =>
         Element("node", ("name", node.Key), node.Select(failure => BuildHistory(failure.Resource, failure.Instance)));
 
     private static XElement BuildHistory(ResourceSummary resource, InstanceSummary instance)
@@ -153,14 +158,14 @@ internal static class StatusXml
         var threshold = resource.MigrationThreshold != 0 ? resource.MigrationThreshold : Score.Infinity;
         return Element(
             "resource_history", ("id", resource.Id), ("orphan", false), ("migration-threshold", threshold),
-            ("fail-count", instance.FailCount), Time("last-failure", instance.FailedAt));
+            ("fail-count", instance.FailCount), BuildTimeAttribute("last-failure", instance.FailedAt));
     }
 
     /// <summary>
     /// Builds the element of a failed action. One without an exit code, such as a timeout, gets the generic error code,
     /// as in Pacemaker.
     /// </summary>
-    private static XElement Failure(string resource, InstanceSummary failure)
+    private static XElement BuildFailure(string resource, InstanceSummary failure)
     {
         var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, ExitCode: 0);
         if (outcome != AgentOutcome.Exited) code = GenericError;
@@ -176,7 +181,7 @@ internal static class StatusXml
             ("exitreason", failure.Reason), ("exitcode", code), ("call", -1), ("status", status));
     }
 
-    private static XElement FenceEvent(FenceLine action) => Element(
+    private static XElement BuildFenceEvent(FenceLine action) => Element(
         "fence_event", ("action", "off"), ("target", action.Target), ("client", "ocf"),
         ("origin", action.Coordinator),
         ("status", action.Outcome switch
@@ -186,19 +191,20 @@ internal static class StatusXml
             _ => "failed",
         }),
         ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text),
-        Time("completed", action.At / 1000));
+        BuildTimeAttribute("completed", action.At / 1000));
 
-    private static XElement Ban(LocationSummary ban) => Element(
+    private static XElement BuildBan(LocationSummary ban) => Element(
         "ban", ("id", ban.Id), ("resource", ban.Resource), ("node", ban.Node), ("weight", ban.Score),
         ("promoted-only", ban.IsPromotedOnly), ("master_only", ban.IsPromotedOnly));
 
-    private static int IdOf(ClusterStatus status, string node) => status.Nodes.First(each => each.Name == node).Number;
+    private static int NodeIdOf(ClusterStatus status, string node) =>
+        status.Nodes.First(each => each.Name == node).Number;
 
     /// <summary>
     /// Replaces control characters, U+FFFE and U+FFFF with blanks. Agents may print them, and XML cannot hold them.
     /// </summary>
-    private static string Printable(string text) =>
-        string.Concat(text.Select(one => char.IsControl(one) || one >= '\ufffe' ? ' ' : one));
+    private static string ReplaceInvalidXmlChars(string text) =>
+        string.Concat(text.Select(character => char.IsControl(character) || character >= '\ufffe' ? ' ' : character));
 
     /// <summary>
     /// Creates an element. Each (name, value) pair in <paramref name="parts"/> becomes an attribute, and any other part
@@ -209,6 +215,6 @@ internal static class StatusXml
     private static object? ToContent(object? part)
     {
         if (part is not (string key, { } value)) return part;
-        return new XAttribute(key, value is string text ? Printable(text) : value);
+        return new XAttribute(key, value is string text ? ReplaceInvalidXmlChars(text) : value);
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.StandIns;
 internal sealed class ToolCall
 {
     // The options that all tools have, in the notation of SyntaxOf.
-    private const string Common = "verbose|V version|$ ";
+    private const string CommonOptions = "verbose|V version|$ ";
 
     private const string AttributeOptions = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
         + "delete|D|delete-attr quiet|q|Q default|d= id|i|attr-id= ";
@@ -23,11 +23,11 @@ internal sealed class ToolCall
     public ToolCall(string tool, IReadOnlyList<string> words)
     {
         Tool = tool;
-        var known = (Common + SyntaxOf(tool)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var rest = new Stack<string>(words.Reverse());
-        while (rest.TryPop(out var word))
+        var knownOptions = (CommonOptions + GetOptionSyntax(tool)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var remainingWords = new Stack<string>(words.Reverse());
+        while (remainingWords.TryPop(out var word))
         {
-            if (word is ['-', _, ..]) ParseOption(word, rest, known);
+            if (word is ['-', _, ..]) ParseOption(word, remainingWords, knownOptions);
             else Operands.Add(word);
         }
     }
@@ -37,7 +37,7 @@ internal sealed class ToolCall
     public List<string> Operands { get; } = [];
 
     /// <summary>The last option, if it lacks its value.</summary>
-    public string? Incomplete { get; private set; }
+    public string? OptionWithoutValue { get; private set; }
 
     /// <summary>
     /// Describes the call if its options are all known, but their combination is unsupported. Null otherwise.
@@ -76,7 +76,7 @@ internal sealed class ToolCall
     /// Returns the options of a tool, separated by spaces. Each lists its spellings, separated by <c>|</c>, with the
     /// long name first. A final <c>=</c> marks a required value, and <c>?</c> an optional one.
     /// </summary>
-    private static string SyntaxOf(string tool) => tool switch
+    private static string GetOptionSyntax(string tool) => tool switch
     {
         "crm_master" => AttributeOptions + "resource|r=",
         "crm_attribute" => AttributeOptions + "name|n|attr-name= type|t= set-name|s= utilization|z promotion|p?",
@@ -104,24 +104,24 @@ internal sealed class ToolCall
         return [word[1..2], word[2..]];
     }
 
-    private void ParseOption(string word, Stack<string> rest, string[] known)
+    private void ParseOption(string word, Stack<string> remainingWords, string[] knownOptions)
     {
         var isLong = word[1] == '-';
         var parts = SplitOption(word, isLong);
-        var option = Array.Find(known, each => each.TrimEnd('=', '?').Split('|').Contains(parts[0]))
+        var option = Array.Find(knownOptions, each => each.TrimEnd('=', '?').Split('|').Contains(parts[0]))
             ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{parts[0]}");
         var value = parts.Length > 1 ? parts[1] : null;
         switch (option[^1])
         {
             case '=' when value is null:
-                if (!rest.TryPop(out value)) Incomplete = word;
+                if (!remainingWords.TryPop(out value)) OptionWithoutValue = word;
                 break;
-            case '?' when value is null && rest.TryPeek(out var next) && !next.StartsWith('-'):
-                value = rest.Pop();
+            case '?' when value is null && remainingWords.TryPeek(out var next) && !next.StartsWith('-'):
+                value = remainingWords.Pop();
                 break;
             case not ('=' or '?') when value is not null:
                 // The option has no value, so parse the attached text next. In -Gq, it is the option -q.
-                rest.Push(isLong ? value : "-" + value);
+                remainingWords.Push(isLong ? value : "-" + value);
                 break;
         }
 

@@ -32,29 +32,29 @@ internal static class JitProfile
     /// from a pipe, which can be read only once.
     /// </summary>
     /// <param name="setting">The value of <see cref="Variable"/>. If the user has set it, it is left alone.</param>
-    public static bool IsWanted(string[] args, string? setting, Terminal terminal)
+    public static bool ShouldEnable(string[] args, string? setting, Terminal terminal)
     {
         if (!RuntimeFeature.IsDynamicCodeSupported || !string.IsNullOrEmpty(setting)) return false;
         if (args is not ["sim" or "rehearse", ..]) return false;
-        var parsed = CommandLine.Tree(terminal, args[0]).Parse(args);
+        var parsed = CommandLine.BuildTree(terminal, args[0]).Parse(args);
         if (parsed.Errors.Count > 0) return false;
         // The benchmark reports the speed of a long search, and the matrix is a long search.
         if (parsed.CommandResult.Command.Name is "bench" or "matrix") return true;
-        if (Given<double?>(parsed, "--minutes") is { } minutes) return minutes >= LongMinutes;
-        if (Given<bool>(parsed, "--exhaustive")) return true;
+        if (GetExplicitOption<double?>(parsed, "--minutes") is { } minutes) return minutes >= LongMinutes;
+        if (GetExplicitOption<bool>(parsed, "--exhaustive")) return true;
         if (!parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs")) return false;
-        var seedSet = Given<SeedSet>(parsed, "--seeds") ?? Given<SeedSet>(parsed, "--seed");
-        var seeds = seedSet?.Count ?? (ulong)(Given<int?>(parsed, "--runs") ?? DefaultSeeds);
-        var shard = Given<Shard>(parsed, "--shard") ?? Shard.Whole;
-        return shard.CountOf(seeds) * CountFiles(parsed) >= LongRuns;
+        var seedSet = GetExplicitOption<SeedSet>(parsed, "--seeds") ?? GetExplicitOption<SeedSet>(parsed, "--seed");
+        var seeds = seedSet?.Count ?? (ulong)(GetExplicitOption<int?>(parsed, "--runs") ?? DefaultSeeds);
+        var shard = GetExplicitOption<Shard>(parsed, "--shard") ?? Shard.Whole;
+        return shard.CountSeeds(seeds) * CountFiles(parsed) >= LongRuns;
     }
 
     /// <summary>Restarts this process with PGO enabled.</summary>
     /// <returns>An exit code, if that fails.</returns>
     public static int Restart(string[] args, Terminal terminal)
     {
-        ProcessImage.Export(Variable, "1");
-        return ProcessImage.Replace([.. ProcessImage.Program, .. args], terminal);
+        ProcessImage.ExportVariable(Variable, "1");
+        return ProcessImage.Replace([.. ProcessImage.SelfCommand, .. args], terminal);
     }
 
     /// <summary>Counts the scenario files that the arguments name, including those in folders; at least 1.</summary>
@@ -71,7 +71,7 @@ internal static class JitProfile
     /// Returns the value of an explicitly given option if it has type <c>T</c>. Another command may use the same name
     /// with another type.
     /// </summary>
-    private static T? Given<T>(ParseResult parsed, string name) => parsed.CommandResult.Children
+    private static T? GetExplicitOption<T>(ParseResult parsed, string name) => parsed.CommandResult.Children
         .OfType<OptionResult>()
         .Where(each => !each.Implicit && each.Option.Name == name)
         .Select(each => each.GetValueOrDefault<object>())

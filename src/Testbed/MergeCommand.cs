@@ -28,22 +28,22 @@ internal static class MergeCommand
         };
         command.SetAction((parsed, stop) =>
         {
-            string[] paths = [.. CampaignFile.Find(parsed.GetValue(names) ?? [])];
+            string[] paths = [.. CampaignFile.FindResultFiles(parsed.GetValue(names) ?? [])];
             var folder = parsed.GetValue(results);
             // The shards come either from an exhaustive rehearsal, or from 'ocf sim explore'.
-            if (CampaignFile.FormatOf(paths[0]) == FaultMatrix.FormatName)
+            if (CampaignFile.ReadFormat(paths[0]) == FaultMatrix.FormatName)
             {
                 if (parsed.GetValue(strict))
                     throw new CommandFailure(ExitCode.Usage, $"a rehearsal has no remarks: leave out {strict.Name}");
-                var parts = Collect(
+                var parts = ReadShards(
                     paths, path => CampaignFile.Read(path, FaultMatrix.FormatName, MatrixOutput.Read),
                     MatrixOutput.ShardOf, MatrixOutput.FindDifference);
                 var output = new MatrixOutput(
                     parsed.GetValue(format), folder, ReportOptions.DefaultTimelines, Environment.ProcessorCount);
-                return Task.FromResult(output.Write(MatrixOutput.Sum(parts), terminal, stop));
+                return Task.FromResult(output.Write(MatrixOutput.Merge(parts), terminal, stop));
             }
 
-            var report = Sum(Collect(paths, CampaignFile.Read, each => each.Shard, FindDifference));
+            var report = MergeReports(ReadShards(paths, CampaignFile.Read, each => each.Shard, FindDifference));
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
             {
@@ -60,7 +60,7 @@ internal static class MergeCommand
     /// <summary>
     /// Reads the shards and returns them in order. Fails unless they are exactly the shards of one campaign.
     /// </summary>
-    private static List<T> Collect<T>(
+    private static List<T> ReadShards<T>(
         string[] paths, Func<string, T> read, Func<T, Shard> shardOf, Func<T, T, string?> findDifference)
     {
         var shards = new SortedList<int, T>();
@@ -70,9 +70,9 @@ internal static class MergeCommand
             var first = shards.Values.FirstOrDefault(part);
             var shard = shardOf(part);
             if (shard.Count != shardOf(first).Count)
-                throw Wrong(path, $"this is shard {shard}, and the others are of {shardOf(first).Count}");
-            if (findDifference(first, part) is { } difference) throw Wrong(path, difference);
-            if (!shards.TryAdd(shard.Index, part)) throw Wrong(path, $"shard {shard} is there twice");
+                throw CreateMismatchError(path, $"this is shard {shard}, and the others are of {shardOf(first).Count}");
+            if (findDifference(first, part) is { } difference) throw CreateMismatchError(path, difference);
+            if (!shards.TryAdd(shard.Index, part)) throw CreateMismatchError(path, $"shard {shard} is there twice");
         }
 
         var count = shardOf(shards.Values[0]).Count;
@@ -80,7 +80,7 @@ internal static class MergeCommand
         if (missing.Length > 0)
             throw new CommandFailure(
                 ExitCode.Usage,
-                $"of {Words.Count(count, "shard")} these are missing: {string.Join(", ", missing)}; " +
+                $"of {HumanFormat.Count(count, "shard")} these are missing: {string.Join(", ", missing)}; " +
                 "run them with --shard I/N, or what is merged is not the campaign");
         return [.. shards.Values];
     }
@@ -90,13 +90,13 @@ internal static class MergeCommand
     {
         if (report.Seeds != first.Seeds) return $"seeds {report.Seeds}, and the others {first.Seeds}";
         if (report.Search != first.Search) return $"{report.Search}, and the others {first.Search}";
-        var mine = report.Scenarios.Select(one => (one.Name, one.Digest, one.Outcome));
-        return mine.SequenceEqual(first.Scenarios.Select(one => (one.Name, one.Digest, one.Outcome)))
+        var scenarios = report.Scenarios.Select(tally => (tally.Name, tally.Digest, tally.Outcome));
+        return scenarios.SequenceEqual(first.Scenarios.Select(tally => (tally.Name, tally.Digest, tally.Outcome)))
             ? null
             : "other scenarios than in the other shards, or other versions of them";
     }
 
-    private static CampaignReport Sum(List<CampaignReport> shards)
+    private static CampaignReport MergeReports(List<CampaignReport> shards)
     {
         var tallies = shards[0].Scenarios;
         foreach (var shard in shards.Skip(1))
@@ -105,6 +105,6 @@ internal static class MergeCommand
         return shards[0] with { Shard = Shard.Whole, WallTime = shards.Max(each => each.WallTime) };
     }
 
-    private static CommandFailure Wrong(string path, string what) =>
-        new(ExitCode.Usage, $"{path}:1:1: not of the same campaign: {what}");
+    private static CommandFailure CreateMismatchError(string path, string reason) =>
+        new(ExitCode.Usage, $"{path}:1:1: not of the same campaign: {reason}");
 }

@@ -13,13 +13,13 @@ internal sealed class TestbedCommands : ITestbed
 {
     public static async Task<int> Main(string[] args)
     {
-        var terminal = Terminal.OfProcess(new TestbedCommands());
-        if (JitProfile.IsWanted(args, Environment.GetEnvironmentVariable(JitProfile.Variable), terminal))
+        var terminal = Terminal.FromConsole(new TestbedCommands());
+        if (JitProfile.ShouldEnable(args, Environment.GetEnvironmentVariable(JitProfile.Variable), terminal))
             return JitProfile.Restart(args, terminal);
         if (args is not ["--write-man-pages", var folder, var date]) return await CommandLine.RunAsync(args, terminal);
 
         // Only the ./package script uses --write-man-pages. It is here because only this program has all commands.
-        foreach (var (name, text) in ManPage.All(CommandLine.Tree(terminal), date))
+        foreach (var (name, text) in ManPage.GenerateAll(CommandLine.BuildTree(terminal), date))
             await File.WriteAllTextAsync(Path.Combine(folder, $"{name}.1"), text);
         return ExitCode.Success;
     }
@@ -30,7 +30,7 @@ internal sealed class TestbedCommands : ITestbed
         "sim" => SimulateCommand.Create(terminal),
         "rehearse" => RehearseCommand.Create(terminal),
         "simulate" => TransitionCommand.Create(
-            terminal, (cluster, input, events) => new Aftermath(new SupposedScenario(cluster, input, events).Make())),
+            terminal, (cluster, input, events) => new Aftermath(new SupposedScenario(cluster, input, events).Build())),
         "real" => LabCommand.Create(terminal),
         "history" => HistoryCommand.Create(terminal),
         "group bench" => GroupBench.Create(terminal),
@@ -42,6 +42,6 @@ internal sealed class TestbedCommands : ITestbed
     public string? CheckScenario(byte[] bytes, string path, Terminal terminal) =>
         ValidateCommand.Check(bytes, path, terminal);
 
-    public ClusterConfiguration? ClusterOf(byte[] bytes, string path) =>
+    public ClusterConfiguration? ReadScenarioCluster(byte[] bytes, string path) =>
         ScenarioReader.Read(bytes, path).Value?.Cluster;
 }

@@ -11,7 +11,7 @@ namespace Ocf.Testing;
 internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy search, string folder)
 {
     // The ids of the "sometimes" claims that have not yet come true in any run.
-    private readonly List<string> _unseen =
+    private readonly List<string> _unseenClaimIds =
         [.. from claim in scenario.Expect.Claims where claim.Kind == ClaimKind.Sometimes select claim.Id];
 
     private long _runs;
@@ -21,26 +21,29 @@ internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy sear
         var isExhausted = true;
         foreach (var seed in scenario.Seeds.All())
         {
-            RunTrace? failed = null;
+            RunTrace? failedTrace = null;
             isExhausted &= search.Explore(seed, (choices, reordering) =>
             {
                 var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
                 var (run, trace) = RunTrace.Record(scenario, seed, options, "Ocf.Testing", search: "");
                 _runs++;
-                _unseen.RemoveAll(id => run.Claims.Any(each => each.Claim.Id == id && each.Verdict == Verdict.Held));
+                _unseenClaimIds.RemoveAll(
+                    id => run.Claims.Any(each => each.Claim.Id == id && each.Verdict == Verdict.Held));
                 // Prefer a failed run, which ends the search of this seed, to an earlier run that was only undecided.
-                if (run.Verdict != Verdict.Held && (failed is null || run.Verdict == Verdict.Failed)) failed = trace;
+                if (run.Verdict != Verdict.Held && (failedTrace is null || run.Verdict == Verdict.Failed))
+                    failedTrace = trace;
                 return run;
             });
-            if (failed is not null) throw TraceText.Of(scenario, failed, Write(failed));
+            if (failedTrace is not null)
+                throw TraceText.CreateException(scenario, failedTrace, WriteTrace(failedTrace));
         }
 
-        if (_unseen is [var unseen, ..])
-            throw new ClusterTestException($"{scenario.Name}: '{unseen}' came true in no run", seed: null);
+        if (_unseenClaimIds is [var claimId, ..])
+            throw new ClusterTestException($"{scenario.Name}: '{claimId}' came true in no run", seed: null);
         return new ExplorationResult(_runs, isExhausted);
     }
 
-    private string Write(RunTrace trace)
+    private string WriteTrace(RunTrace trace)
     {
         Directory.CreateDirectory(folder);
         var path = Path.Combine(folder, scenario.Name + ".trace");

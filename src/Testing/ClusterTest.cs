@@ -11,7 +11,7 @@ namespace Ocf.Testing;
 public sealed class ClusterTest
 {
     private readonly Testbed _testbed;
-    private readonly TestbedSlice? _programs;
+    private readonly TestbedSlice? _applicationSlice;
 
     /// <summary>Creates a test whose nodes run the given components.</summary>
     /// <param name="components">
@@ -26,7 +26,7 @@ public sealed class ClusterTest
     internal ClusterTest(TestbedSlice programs)
     {
         _testbed = StandardTestbed.Testbed.With(programs);
-        _programs = programs;
+        _applicationSlice = programs;
     }
 
     /// <summary>Called for each run of a seed sweep.</summary>
@@ -74,39 +74,40 @@ public sealed class ClusterTest
     public void Replay(string path)
     {
         var trace = TraceReader.Read(File.ReadAllBytes(path));
-        var scenario = Checked(ScenarioReader.Read(trace.Text, trace.FileName, _testbed));
-        if (trace.Replay(scenario).Verdict != Verdict.Held) throw TraceText.Of(scenario, trace, path);
+        var scenario = RequireScenario(ScenarioReader.Read(trace.Text, trace.FileName, _testbed));
+        if (trace.Replay(scenario).Verdict != Verdict.Held) throw TraceText.CreateException(scenario, trace, path);
     }
 
-    internal Scenario Read(string scenario) => Checked(ScenarioReader.Read(scenario, "the scenario", _testbed));
+    internal Scenario Read(string scenario) => RequireScenario(ScenarioReader.Read(scenario, "the scenario", _testbed));
 
     /// <summary>
     /// Returns the scenario, or throws if it could not be read. Adds the application's invariants, so that they are
     /// checked even if the scenario lists only others.
     /// </summary>
-    private Scenario Checked(ReadResult<Scenario> read)
+    private Scenario RequireScenario(ReadResult<Scenario> readResult)
     {
-        var scenario = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
-        if (_programs is null) return scenario;
-        var expect = scenario.Expect with { Promises = [.. scenario.Expect.Promises.Union(_programs.Promises)] };
+        var scenario = readResult.Value ?? throw new ScenarioException(string.Join('\n', readResult.Diagnostics));
+        if (_applicationSlice is null) return scenario;
+        var expect =
+            scenario.Expect with { Promises = [.. scenario.Expect.Promises.Union(_applicationSlice.Promises)] };
         return scenario with { Expect = expect };
     }
 
-    private void Run(ReadResult<Scenario> read)
+    private void Run(ReadResult<Scenario> readResult)
     {
-        var scenario = Checked(read);
+        var scenario = RequireScenario(readResult);
         // Start no further seed after a failure, because one failing run is enough to show what is wrong.
         var hasFailed = false;
         var sweep = SeedSweep.Run(
             scenario,
             scenario.Seeds.All().TakeWhile(_ => !Volatile.Read(ref hasFailed)),
-            workers: _programs is null ? Environment.ProcessorCount : 1,
+            workers: _applicationSlice is null ? Environment.ProcessorCount : 1,
             take: run =>
             {
                 OnRun?.Invoke(scenario, run);
                 hasFailed |= run.Bug != "" || run.Verdict == Verdict.Failed;
             });
-        if (sweep.Verdict != Verdict.Held) throw FailureText.Of(scenario, sweep, FailureFolder);
+        if (sweep.Verdict != Verdict.Held) throw FailureText.CreateException(scenario, sweep, FailureFolder);
     }
 }
 

@@ -9,14 +9,14 @@ namespace Ocf.Testing;
 /// </summary>
 internal static class TraceText
 {
-    public static ClusterTestException Of(Scenario scenario, RunTrace trace, string path)
+    public static ClusterTestException CreateException(Scenario scenario, RunTrace trace, string path)
     {
         var run = ScenarioRunner.Run(scenario, trace.Seed, trace.Options with { Record = true });
         var lines = Failure.FirstOf(run) is { } failure
-            ? FailureText.CausesOf(failure, scenario.For(trace.Seed), run)
+            ? FailureText.DescribeCauses(failure, scenario.For(trace.Seed), run)
                 .Prepend($"{failure.Id} fails: {failure.Explanation}")
-            : FailureText.Open(run);
-        var timeline = FailureText.TimelineOf(scenario.For(trace.Seed), run).TakeLast(FailureText.ShownEvents);
+            : FailureText.DescribeUndecided(run);
+        var timeline = FailureText.FormatTimeline(scenario.For(trace.Seed), run).TakeLast(FailureText.ShownEvents);
         lines = [.. lines, "", "The timeline ends with:", .. timeline];
         return new ClusterTestException(
             $"{scenario.Name}: {string.Join('\n', lines)}\n\nReplay repeats this run from {path}",

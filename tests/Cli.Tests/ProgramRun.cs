@@ -13,7 +13,7 @@ internal sealed record ProgramRun(int ExitCode, string Output, string Error)
 
     /// <summary>The commands of both programs.</summary>
     public static Command Tree() =>
-        CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null) { Testbed = new TestbedCommands() });
+        CommandLine.BuildTree(new Terminal(TextWriter.Null, TextWriter.Null) { Testbed = new TestbedCommands() });
 
     public static Task<ProgramRun> Of(params string[] args) => Of(TextReader.Null, args);
 
@@ -29,7 +29,7 @@ internal sealed record ProgramRun(int ExitCode, string Output, string Error)
     }
 
     /// <summary>Returns the CIB that the import makes of crmsh text, with the parts that the schema requires.</summary>
-    public static string CibOf(string text) => CibFile.Among([("-", text)]).Xml
+    public static string CibOf(string text) => CibFile.SelectFrom([("-", text)]).Xml
         .Replace("<cib>", """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" """ + FirstVersion + ">")
         .Replace("</cib>", "<status/></cib>");
 

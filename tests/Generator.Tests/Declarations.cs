@@ -39,7 +39,8 @@ internal static class Declarations
 
     /// <summary>The numbers of messages and records that are gone.</summary>
     public static IReadOnlyList<int> Retired { get; } =
-        [.. RetiredTags.Of(Core).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse).Order()];
+        [.. RetiredTags.ReadFromAssembly(Core).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)
+            .Order()];
 
     private static Documented Read(INamedTypeSymbol symbol)
     {
@@ -70,7 +71,8 @@ internal static partial class Comments
         string.Concat(comment.Nodes().Select(node => node switch
         {
             XElement named when named.Attribute("cref") is { } type => type.Value.Split('.', ':')[^1],
-            XElement named when named.Attribute("name") is { } parameter => $"`{Words.Snake(parameter.Value)}`",
+            XElement named when named.Attribute("name") is { } parameter =>
+                $"`{NameCasing.ToSnakeCase(parameter.Value)}`",
             XElement other => other.Value,
             _ => node.ToString(),
         })),

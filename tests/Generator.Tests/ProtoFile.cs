@@ -28,15 +28,16 @@ internal static class ProtoFile
     }
 
     /// <summary>The type of a field as the language writes it.</summary>
-    public static string TypeOf(Field field) => field.Count switch
+    public static string TypeOf(Field field) => field.Cardinality switch
     {
-        Count.List => "repeated " + field.Form.Proto,
-        Count.Optional => "optional " + field.Form.Proto,
+        Count.List => "repeated " + field.Form.ProtoType,
+        Count.Optional => "optional " + field.Form.ProtoType,
         // Otherwise zero could not be told from absence, which means another value.
-        _ => (field.Default is null ? "" : "optional ") + field.Form.Proto,
+        _ => (field.Default is null ? "" : "optional ") + field.Form.ProtoType,
     };
 
-    public static string LineOf(Field field) => $"{TypeOf(field)} {Words.Snake(field.Name)} = {field.Number};";
+    public static string LineOf(Field field) =>
+        $"{TypeOf(field)} {NameCasing.ToSnakeCase(field.Name)} = {field.Number};";
 
     private static void AddNumbers(List<string> lines)
     {
@@ -79,7 +80,7 @@ internal static class ProtoFile
         lines.Add("  Standing standing = 2;");
         lines.Add("  oneof answer {");
         foreach (var type in DeclaredAs("ClientAnswer"))
-            lines.Add($"    {type.Name} {Words.Snake(type.Name)} = {type.Tag};");
+            lines.Add($"    {type.Name} {NameCasing.ToSnakeCase(type.Name)} = {type.Tag};");
         lines.AddRange(["  }", "}", ""]);
         lines.Add("// What clients ask their node. All calls of one connection are those of one client.");
         lines.Add("service Node {");
@@ -96,5 +97,5 @@ internal static class ProtoFile
 
     /// <summary>Values of all enumerations share one scope, so each begins with the name of its own.</summary>
     private static string ValueOf(string enumeration, string value) =>
-        $"{Words.Snake(enumeration)}_{Words.Snake(value)}".ToUpperInvariant();
+        $"{NameCasing.ToSnakeCase(enumeration)}_{NameCasing.ToSnakeCase(value)}".ToUpperInvariant();
 }

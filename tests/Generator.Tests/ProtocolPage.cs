@@ -66,22 +66,22 @@ internal static class ProtocolPage
         if (type.Fields.Count == 0) return;
         lines.AddRange(["| | field | type | |", "|---|---|---|---|"]);
         foreach (var field in type.Fields)
-            lines.Add($"| {field.Number} | `{Words.Snake(field.Name)}` | {TypeOf(field)} | "
+            lines.Add($"| {field.Number} | `{NameCasing.ToSnakeCase(field.Name)}` | {TypeOf(field)} | "
                 + $"{declared.MeaningOf(field)}{Since(field.Since)}{Absent(field)} |");
         lines.Add("");
     }
 
     private static string ValuesOf(INamedTypeSymbol enumeration) => string.Join(", ", enumeration.GetMembers()
-        .OfType<IFieldSymbol>().Select(value => $"{value.ConstantValue} {Words.Of(value.Name)}"));
+        .OfType<IFieldSymbol>().Select(value => $"{value.ConstantValue} {NameCasing.ToLowerCaseWords(value.Name)}"));
 
     private static string TypeOf(Field field)
     {
         var name = field.Form.Type.Split('.')[^1];
-        var isNamed = field.Form.Type.StartsWith("global::Ocf.") && name != field.Form.Proto;
+        var isNamed = field.Form.Type.StartsWith("global::Ocf.") && name != field.Form.ProtoType;
         return ProtoFile.TypeOf(field) + (isNamed ? $" ({name})" : "") + BoundOf(field);
     }
 
-    private static string BoundOf(Field field) => (field.Count, field.Form) switch
+    private static string BoundOf(Field field) => (field.Cardinality, field.Form) switch
     {
         (Count.List, TextForm text) => $", at most {field.Max:N0} of {text.Max:N0} bytes",
         (Count.List, _) => $", at most {field.Max:N0}",

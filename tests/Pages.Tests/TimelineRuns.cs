@@ -15,12 +15,12 @@ internal static class TimelineRuns
     public static TimelineRun Long => _long.Value;
 
     private static readonly Lazy<TimelineRun> _failing = new(
-        () => TimelineRun.Make(Read("scenarios/fencing/a-power-switch-that-lies-causes-split-brain.yaml"), 1));
+        () => TimelineRun.Record(Read("scenarios/fencing/a-power-switch-that-lies-causes-split-brain.yaml"), 1));
 
     private static readonly Lazy<TimelineRun> _sound = new(
-        () => TimelineRun.Make(Read("scenarios/two-node-split-brain.yaml"), 1));
+        () => TimelineRun.Record(Read("scenarios/two-node-split-brain.yaml"), 1));
 
-    private static readonly Lazy<TimelineRun> _long = new(() => TimelineRun.Make(Parse(
+    private static readonly Lazy<TimelineRun> _long = new(() => TimelineRun.Record(Parse(
         """
         ocf: 1
         name: a-lie-after-a-hundred-thousand-messages

@@ -37,6 +37,6 @@ public sealed class JitProfileTests
     {
         Directory.SetCurrentDirectory(ProgramRun.Root);
         var terminal = new Terminal(TextWriter.Null, TextWriter.Null) { Testbed = new TestbedCommands() };
-        return JitProfile.IsWanted(command.Split(' '), setting, terminal);
+        return JitProfile.ShouldEnable(command.Split(' '), setting, terminal);
     }
 }

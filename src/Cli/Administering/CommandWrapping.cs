@@ -10,13 +10,13 @@ namespace Ocf.Cli;
 internal static class CommandWrapping
 {
     /// <summary>Replaces the command's action, and returns the same command.</summary>
-    /// <param name="run">The new action. Its second argument invokes the original action.</param>
-    public static Command Within(
-        this Command command, Func<ParseResult, Func<Task<int>>, CancellationToken, Task<int>> run)
+    /// <param name="wrapper">The new action. Its second argument invokes the original action.</param>
+    public static Command WrapAction(
+        this Command command, Func<ParseResult, Func<Task<int>>, CancellationToken, Task<int>> wrapper)
     {
         var inner = command.Action as AsynchronousCommandLineAction
             ?? throw new ArgumentException("it has no asynchronous action", nameof(command));
-        command.SetAction((parsed, stop) => run(parsed, () => inner.InvokeAsync(parsed, stop), stop));
+        command.SetAction((parsed, stop) => wrapper(parsed, () => inner.InvokeAsync(parsed, stop), stop));
         return command;
     }
 }

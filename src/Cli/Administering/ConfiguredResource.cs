@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ConfiguredResource
 {
-    public static IEnumerable<Command> Commands(Terminal terminal)
+    public static IEnumerable<Command> CreateCommands(Terminal terminal)
     {
         var settings = new Argument<string[]>("SETTING")
         {
@@ -20,30 +20,30 @@ internal static class ConfiguredResource
         };
         yield return new CreateResourceCommand(settings, terminal).Create();
 
-        var known = new Argument<string>("RESOURCE") { Description = "Its id" };
-        known.CompleteResources();
+        var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        id.CompleteResources();
         yield return EditCommand.Create(
-            "update", "Change settings of a resource; an empty value resets one", [known, settings], terminal,
+            "update", "Change settings of a resource; an empty value resets one", [id, settings], terminal,
             parsed => EditOn(
-                Update(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []), parsed.GetValue(known)));
-        yield return Meta(known, terminal);
-        var next = new Argument<string>("NEW-ID") { Description = "Its new id" };
+                BuildUpdate(parsed.GetRequiredValue(id), parsed.GetValue(settings) ?? []), parsed.GetValue(id)));
+        yield return CreateMetaCommand(id, terminal);
+        var newId = new Argument<string>("NEW-ID") { Description = "Its new id" };
         yield return EditCommand.Create(
             "rename", "Give a resource or group another id; it restarts only if its agent knows it by the id",
-            [known, next], terminal,
+            [id, newId], terminal,
             parsed => EditOn(
-                new RenameResource(parsed.GetRequiredValue(known), parsed.GetRequiredValue(next)),
-                parsed.GetValue(next)));
+                new RenameResource(parsed.GetRequiredValue(id), parsed.GetRequiredValue(newId)),
+                parsed.GetValue(newId)));
         yield return EditCommand.Create(
-            "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [known],
-            terminal, parsed => EditOn(new DeleteResource(parsed.GetRequiredValue(known)), subject: null));
+            "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [id],
+            terminal, parsed => EditOn(new DeleteResource(parsed.GetRequiredValue(id)), subject: null));
     }
 
     /// <summary>
     /// Builds the edit for an update. Unlike in pcs, an update also accepts 'clone' and 'promotable'.
     /// </summary>
-    internal static FileEdit Update(string id, string[] settings) =>
-        settings.Any(it => it is "clone" or "promotable")
+    internal static FileEdit BuildUpdate(string id, string[] settings) =>
+        settings.Any(setting => setting is "clone" or "promotable")
             ? new UpdateResource(id, settings)
             : new PcsResourceEdit(["update", id, .. settings]);
 
@@ -51,7 +51,7 @@ internal static class ConfiguredResource
     private static ValueTask<(FileEdit Edit, string? Subject)> EditOn(FileEdit edit, string? subject) =>
         new((edit, subject));
 
-    private static Command Meta(Argument<string> id, Terminal terminal)
+    private static Command CreateMetaCommand(Argument<string> id, Terminal terminal)
     {
         var words = new Argument<string[]>("NAME=VALUE")
         {
@@ -64,9 +64,9 @@ internal static class ConfiguredResource
             {
                 ["set", var name, var value] => [$"{name}={value}"],
                 ["delete", var name] => [$"{name}="],
-                var given => given,
+                var assignments => assignments,
             };
-            return EditOn(Update(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id));
+            return EditOn(BuildUpdate(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id));
         });
     }
 }

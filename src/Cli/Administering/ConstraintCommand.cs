@@ -26,16 +26,16 @@ internal static class ConstraintCommand
                 foreach (var constraint in ClusterList.ConstraintsOf(file)) terminal.Output.WriteLine(constraint);
             }),
             EditCommand.Create("add", "Add a constraint", [words], terminal, parsed =>
-                WithoutSubject(new AddConstraint(WordsOf(parsed.GetValue(words))))).With(new MayExistOption()),
+                WithoutSubject(new AddConstraint(SplitWords(parsed.GetValue(words))))).With(new MayExistOption()),
             EditCommand.Create("remove", "Remove a constraint", [words], terminal, parsed =>
-                WithoutSubject(new RemoveConstraint(WordsOf(parsed.GetValue(words))))),
-            OfKind("colocation", "add vip with Promoted db INFINITY | remove vip db", terminal),
-            OfKind("order", "promote db then start vip | set fs vip web | remove db vip", terminal),
-            OfKind("location", "vip prefers alice=100 | vip avoids bob | remove vip avoids bob", terminal),
+                WithoutSubject(new RemoveConstraint(SplitWords(parsed.GetValue(words))))),
+            CreatePcsCommand("colocation", "add vip with Promoted db INFINITY | remove vip db", terminal),
+            CreatePcsCommand("order", "promote db then start vip | set fs vip web | remove db vip", terminal),
+            CreatePcsCommand("location", "vip prefers alice=100 | vip avoids bob | remove vip avoids bob", terminal),
         };
     }
 
-    private static Command OfKind(string kind, string examples, Terminal terminal)
+    private static Command CreatePcsCommand(string kind, string examples, Terminal terminal)
     {
         var words = new Argument<string[]>("WORD")
         {
@@ -45,7 +45,7 @@ internal static class ConstraintCommand
         words.CompleteResources();
         return EditCommand.Create(kind, $"Add or remove {kind} constraints, as with pcs", [words], terminal, parsed =>
         {
-            var edit = new PcsConstraintEdit(kind, WordsOf(parsed.GetValue(words)), MayExistOption.IsGiven(parsed));
+            var edit = new PcsConstraintEdit(kind, SplitWords(parsed.GetValue(words)), MayExistOption.IsGiven(parsed));
             return WithoutSubject(edit);
         }).With(new MayExistOption());
     }
@@ -54,6 +54,6 @@ internal static class ConstraintCommand
     private static ValueTask<(FileEdit Edit, string? Subject)> WithoutSubject(FileEdit edit) => new((edit, null));
 
     /// <summary>Splits the arguments at spaces, because a constraint may also be one argument in quotes.</summary>
-    private static string[] WordsOf(string[]? given) =>
-        string.Join(' ', given ?? []).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitWords(string[]? arguments) =>
+        string.Join(' ', arguments ?? []).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -13,8 +13,8 @@ namespace Ocf.Cli;
 internal sealed class CreateResourceCommand(Argument<string[]> settings, Terminal terminal)
 {
     private readonly Argument<string> _id = new("ID") { Description = "The name of the new resource" };
-    private readonly Argument<string> _agent = AgentArguments.Agent();
-    private readonly Option<string?> _agentRoot = AgentArguments.Root();
+    private readonly Argument<string> _agent = AgentArguments.AgentArgument();
+    private readonly Option<string?> _agentRoot = AgentArguments.RootOption();
 
     private readonly Option<bool> _unchecked = new("--unchecked")
     {
@@ -36,13 +36,13 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
 
     public Command Create() => EditCommand
         .Create(
-            "create", "Add a resource to the cluster, and start it", [_id, _agent, settings], terminal, ReadAsync,
+            "create", "Add a resource to the cluster, and start it", [_id, _agent, settings], terminal, BuildEditAsync,
             _unchecked)
         .With(_agentRoot, _unchecked, _group, _disabled, new MayExistOption())
         .With(_position.Options);
 
     /// <summary>Checks the command line and builds the edit. The subject is the id of the new resource.</summary>
-    private async ValueTask<(FileEdit Edit, string? Subject)> ReadAsync(ParseResult parsed)
+    private async ValueTask<(FileEdit Edit, string? Subject)> BuildEditAsync(ParseResult parsed)
     {
         var id = parsed.GetRequiredValue(_id);
         var words = parsed.GetValue(settings) ?? [];
@@ -54,15 +54,15 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         if (checksParameters && described is { Agent.IsService: false })
         {
             // The agent's parameters come first, before keywords such as 'op' and 'meta'.
-            var parameters = AgentArguments.Read([.. words.TakeWhile(each => each.Contains('='))]);
-            AgentArguments.Check(described, parameters, terminal);
+            var parameters = AgentArguments.ParseParameters([.. words.TakeWhile(each => each.Contains('='))]);
+            AgentArguments.CheckParameters(described, parameters, terminal);
         }
 
-        if (parsed.GetValue<bool>("--dry-run")) terminal.MayAsk = false;
+        if (parsed.GetValue<bool>("--dry-run")) terminal.MayPrompt = false;
         if (!isUnchecked) await ConfirmServiceAsync(bench, id, agent);
         if (parsed.GetValue(_disabled)) words = [.. words, "--disabled"];
         if (parsed.GetValue(_group) is { } group) words = [.. words, "--group", group];
-        words = ["create", id, agent, .. words, .. _position.WordsOf(parsed)];
+        words = ["create", id, agent, .. words, .. _position.ToArguments(parsed)];
         var timeouts = described is { Description: { } description }
             ? AdvisedTimeouts.ForNewResource(described.Agent, description)
             : [];
@@ -89,10 +89,10 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
     private static async Task<DescribedAgent?> DescribeAsync(
         AgentBench bench, string agent, bool checksParameters, bool isUnchecked)
     {
-        var whole = AgentName.TryParse(agent);
-        if (checksParameters || (whole is null && !isUnchecked))
+        var fullName = AgentName.TryParse(agent);
+        if (checksParameters || (fullName is null && !isUnchecked))
             return await AgentArguments.DescribeAsync(bench, agent);
-        if (whole is null || bench.WhyNotRunnable(whole) is not null) return null;
-        return await bench.DescribeAsync(whole);
+        if (fullName is null || bench.WhyNotRunnable(fullName) is not null) return null;
+        return await bench.DescribeAsync(fullName);
     }
 }

@@ -15,7 +15,7 @@ internal static class DebugStartCommand
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
         var socket = LocalNode.SocketOption();
-        var agents = AgentArguments.Root();
+        var agents = AgentArguments.RootOption();
         id.CompleteResources();
         var dryRun = ChangeCommand.DryRunOption();
         var command = new Command("debug-start", "Start a resource by hand on this machine, to see why it fails")
@@ -25,12 +25,13 @@ internal static class DebugStartCommand
         command.SetAction(async (parsed, stop) =>
         {
             var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Timeout, stop);
-            var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
+            var config =
+                ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
             var name = parsed.GetRequiredValue(id);
-            var index = file.FindResource(name);
+            var index = config.FindResource(name);
             if (index < 0) throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource '{name}'");
-            Check(file, name, await LocalNode.StatusAsync(parsed.GetValue(socket), stop));
-            var resource = file.Resources[index];
+            EnsureSafeToStart(config, name, await LocalNode.StatusAsync(parsed.GetValue(socket), stop));
+            var resource = config.Resources[index];
             if (AgentName.TryParse(resource.Agent) is not { } agent)
                 throw new CommandFailure(ExitCode.Unavailable, $"'{resource.Agent}' cannot be run by hand");
             if (parsed.GetValue(dryRun))
@@ -39,7 +40,8 @@ internal static class DebugStartCommand
                 return ExitCode.Success;
             }
 
-            using var bench = new AgentBench(parsed.GetValue(agents)) { Variables = file.Properties.AgentEnvironment };
+            using var bench =
+                new AgentBench(parsed.GetValue(agents)) { Variables = config.Properties.AgentEnvironment };
             var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {
                 Parameters = resource.Parameters,
@@ -51,7 +53,7 @@ internal static class DebugStartCommand
             terminal.Output.Write(run.Output);
             terminal.Error.Write(run.Error);
             if (!run.HasExited(0)) throw new CommandFailure(ExitCode.ClaimFailed, $"start {name}: {run}");
-            var group = file.Groups[file.FindGroupWith(name)].Id;
+            var group = config.Groups[config.FindGroupWith(name)].Id;
             terminal.Output.WriteLine(
                 $"start {name}: done; to let the cluster go on with it: " +
                 $"ocf resource refresh {name} && ocf resource manage {group}");
@@ -64,15 +66,15 @@ internal static class DebugStartCommand
     /// Refuses a start that could leave the resource running twice. The cluster must probe it on this node, this node
     /// must have quorum, and the resource must be unmanaged and stopped everywhere.
     /// </summary>
-    private static void Check(ClusterConfiguration file, string id, Client.ClusterStatus status)
+    private static void EnsureSafeToStart(ClusterConfiguration config, string id, Client.ClusterStatus status)
     {
-        var local = status.Details.Node;
-        var group = file.Groups[file.FindGroupWith(id)].Id;
-        if (file.FindNode(local) is { } self
-            && file.UnprobedBy(file.Groups[file.FindGroup(group)]).Contains(self))
+        var localName = status.Details.Node;
+        var group = config.Groups[config.FindGroupWith(id)].Id;
+        if (config.FindNode(localName) is { } self
+            && config.UnprobedBy(config.Groups[config.FindGroup(group)]).Contains(self))
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
-                $"the cluster never probes '{id}' on {local} (resource-discovery); start it on another node");
+                $"the cluster never probes '{id}' on {localName} (resource-discovery); start it on another node");
         if (!status.IsComplete || !status.Details.IsQuorate)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"this node does not know whether '{id}' runs elsewhere: it has no quorum");

@@ -12,12 +12,12 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class EditCommand
 {
-    /// <param name="edit">Returns the edit to make, and the resource or group that it concerns, if any.</param>
+    /// <param name="buildEdit">Returns the edit to make, and the resource or group that it concerns, if any.</param>
     /// <param name="skipsAgents">The command's option, if it has one, that skips the checks by the agents.</param>
     /// <param name="finish">Waits for any further steps that the change needs.</param>
     public static Command Create(
         string name, string description, Argument[] arguments, Terminal terminal,
-        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> edit, Option<bool>? skipsAgents = null,
+        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> buildEdit, Option<bool>? skipsAgents = null,
         Func<RunningCluster, Task>? finish = null)
     {
         var socket = LocalNode.SocketOption();
@@ -31,39 +31,40 @@ internal static class EditCommand
             new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
             async cluster =>
             {
-                var (order, subject) = await edit(parsed);
-                if (MayExistOption.IsGiven(parsed)) order = new MayExist(order);
+                var (fileEdit, subject) = await buildEdit(parsed);
+                if (MayExistOption.IsGiven(parsed)) fileEdit = new MayExist(fileEdit);
                 var applier = new ConfigurationApplier(cluster, terminal, new ChangeOptions
                 {
                     IsForced = parsed.GetValue(force),
                     IsDryRun = parsed.GetValue(dryRun),
                     SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
                 });
-                var before = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
-                if (subject is not null) subject = before?.Resolve(subject) ?? subject;
-                var change = await applier.EditAsync(file => ChangeWithNotes(order, file, terminal));
+                var statusBefore = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
+                if (subject is not null) subject = statusBefore?.ResolveCloneName(subject) ?? subject;
+                var change = await applier.EditAsync(file => ApplyAndPrintNotes(fileEdit, file, terminal));
                 if (change is null || parsed.GetValue(noWait)) return;
                 if (finish is not null) await finish(cluster);
-                var shortfall = await change.AwaitCarriedOutAsync(subject, before);
+                var shortfall = await change.AwaitCarriedOutAsync(subject, statusBefore);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
             }));
         return command;
     }
 
-    private static byte[] ChangeWithNotes(FileEdit order, byte[] file, Terminal terminal)
+    private static byte[] ApplyAndPrintNotes(FileEdit fileEdit, byte[] file, Terminal terminal)
     {
-        var changed = Change(order, file);
-        foreach (var note in order.Notes) terminal.Error.WriteLine($"note: {note}");
+        var changed = ApplyEdit(fileEdit, file);
+        foreach (var note in fileEdit.Notes) terminal.Error.WriteLine($"note: {note}");
         return changed;
     }
 
     /// <summary>Applies an edit to the content of a cluster file, and returns the new content.</summary>
     /// <exception cref="CommandFailure">The edit cannot be applied.</exception>
-    public static byte[] Change(FileEdit order, byte[] file)
+    public static byte[] ApplyEdit(FileEdit fileEdit, byte[] file)
     {
         var text = Encoding.UTF8.GetString(file);
-        if (order.Change(text, out var fault) is { } changed)
-            return Encoding.UTF8.GetBytes(order is SetProperties ? CommandedModes.Mark(text, changed) : changed);
+        if (fileEdit.Change(text, out var fault) is { } changed)
+            return Encoding.UTF8
+                .GetBytes(fileEdit is SetProperties ? CommandedModes.MarkChangedModes(text, changed) : changed);
         var code = fault?.Kind switch
         {
             EditFaultKind.Unknown => ExitCode.NoSuchObject,

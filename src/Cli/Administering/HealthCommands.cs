@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf resource report</c> and <c>trace</c>: the health of a resource on this node (paper 4.4.2).</summary>
 internal static class HealthCommands
 {
-    public static Command Report()
+    public static Command CreateReport()
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
         id.CompleteResources();
@@ -30,10 +30,10 @@ internal static class HealthCommands
             {
                 var name = parsed.GetRequiredValue(id);
                 var healthName = parsed.GetRequiredValue(health).Replace("-", "");
-                var how = Enum.Parse<ResourceHealth>(healthName, ignoreCase: true);
-                var why = parsed.GetValue(reason) ?? "";
-                var proof = parsed.GetValue(evidence) ?? "";
-                if (await cluster.Health.Of(name).ReportAsync(how, why, proof, stop)) return;
+                var healthValue = Enum.Parse<ResourceHealth>(healthName, ignoreCase: true);
+                var reasonText = parsed.GetValue(reason) ?? "";
+                var evidenceText = parsed.GetValue(evidence) ?? "";
+                if (await cluster.Health.Of(name).ReportAsync(healthValue, reasonText, evidenceText, stop)) return;
                 throw new CommandFailure(
                     ExitCode.Unsatisfied,
                     $"ignored: this instance of '{name}' does not run on this node, or the node is under maintenance");
@@ -42,12 +42,12 @@ internal static class HealthCommands
         return command;
     }
 
-    public static Command Trace(Terminal terminal)
+    public static Command CreateTrace(Terminal terminal)
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
         id.CompleteResources();
         var follow = new Option<bool>("--follow", "-f") { Description = "Also print each further action" };
-        var command = ClientCommand.CreateEndless(
+        var command = ClientCommand.CreateLongRunning(
             "trace", "Print the failures of a resource on this node, with what its agent printed", [id],
             async (parsed, cluster, stop) =>
             {

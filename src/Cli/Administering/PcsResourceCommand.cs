@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class PcsResourceCommand
 {
-    public static IEnumerable<Command> Commands(Terminal terminal)
+    public static IEnumerable<Command> CreateCommands(Terminal terminal)
     {
         var position = new GroupPosition();
         var remove = Create(
@@ -61,7 +61,7 @@ internal static class PcsResourceCommand
         {
             name = parsed.GetRequiredValue(id);
             FileEdit edit = new PcsResourceEdit(
-                [.. verbs, name, .. parsed.GetValue(words) ?? [], .. position?.WordsOf(parsed) ?? []]);
+                [.. verbs, name, .. parsed.GetValue(words) ?? [], .. position?.ToArguments(parsed) ?? []]);
             // Do not wait for the group, because it disappears with its last member.
             return new((edit, phrase == "group remove" ? null : name));
         }
@@ -89,7 +89,7 @@ internal sealed class GroupPosition
     ];
 
     /// <summary>Returns the chosen option and its value as arguments for pcs, or nothing if neither is given.</summary>
-    public string[] WordsOf(ParseResult parsed)
+    public string[] ToArguments(ParseResult parsed)
     {
         var words = new List<string>();
         foreach (var option in Options)

@@ -16,14 +16,14 @@ internal static class ResourceCommand
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject != OperatorSubject.Node)
                 command.Add(ChangeCommand.Create(kind, terminal));
-        foreach (var each in ConfiguredResource.Commands(terminal)) command.Add(each);
-        foreach (var each in PcsResourceCommand.Commands(terminal)) command.Add(each);
-        command.Add(AgentCommand.Info("describe", terminal));
-        command.Add(ResourceTextCommands.Show(terminal));
-        command.Add(ResourceTextCommands.Edit(terminal));
+        foreach (var each in ConfiguredResource.CreateCommands(terminal)) command.Add(each);
+        foreach (var each in PcsResourceCommand.CreateCommands(terminal)) command.Add(each);
+        command.Add(AgentCommand.CreateInfo("describe", terminal));
+        command.Add(ResourceTextCommands.CreateShow(terminal));
+        command.Add(ResourceTextCommands.CreateEdit(terminal));
         command.Add(DebugStartCommand.Create(terminal));
-        command.Add(HealthCommands.Report());
-        command.Add(HealthCommands.Trace(terminal));
+        command.Add(HealthCommands.CreateReport());
+        command.Add(HealthCommands.CreateTrace(terminal));
         foreach (var (name, alias) in Aliases) command.Subcommands.Single(each => each.Name == name).Aliases.Add(alias);
         return command;
     }

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ResourceTextCommands
 {
-    public static Command Show(Terminal terminal)
+    public static Command CreateShow(Terminal terminal)
     {
         var id = new Argument<string?>("RESOURCE")
         {
@@ -25,27 +25,27 @@ internal static class ResourceTextCommands
         command.Aliases.Add("config");
         command.SetAction(async (parsed, stop) =>
         {
-            var text = await ReadAsync(parsed, parsed.GetValue(id), stop);
+            var text = await ReadTextAsync(parsed, parsed.GetValue(id), stop);
             terminal.Output.Write(parsed.GetValue(format) == "json" ? ClusterList.AsJson(text) + "\n" : text);
         });
         return command;
     }
 
-    public static Command Edit(Terminal terminal)
+    public static Command CreateEdit(Terminal terminal)
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
         id.CompleteResources();
         // The wrapper below runs the editor and sets these variables, before the inner command reads them.
-        var shown = "";
+        var original = "";
         var edited = "";
         var path = "";
         var command = EditCommand.Create(
             "edit", "Change a resource in $VISUAL, $EDITOR or vi", [id], terminal, parsed =>
-                new((new ReplaceResource(parsed.GetRequiredValue(id), shown, edited, path), parsed.GetValue(id))));
-        return command.Within(async (parsed, apply, stop) =>
+                new((new ReplaceResource(parsed.GetRequiredValue(id), original, edited, path), parsed.GetValue(id))));
+        return command.WrapAction(async (parsed, apply, stop) =>
         {
-            shown = await ReadAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
-            edited = shown;
+            original = await ReadTextAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
+            edited = original;
             var editor = FindEditor();
             // Use a folder that only its owner can enter, because parameters may be passwords.
             var folder = Directory.CreateTempSubdirectory("ocf-");
@@ -53,7 +53,7 @@ internal static class ResourceTextCommands
             path = Path.Combine(folder.FullName, "resource.yaml");
             try
             {
-                await File.WriteAllTextAsync(path, shown, stop);
+                await File.WriteAllTextAsync(path, original, stop);
                 // The shell runs the editor, because its setting may contain arguments.
                 var code = ChildProcess.Run("/bin/sh", "-c", $"{editor} \"$1\"", "sh", path);
                 if (code != 0)
@@ -65,7 +65,7 @@ internal static class ResourceTextCommands
             }
             finally
             {
-                if (isApplied || edited == shown) folder.Delete(recursive: true);
+                if (isApplied || edited == original) folder.Delete(recursive: true);
                 else terminal.Error.WriteLine($"ocf: your text is kept in {path}");
             }
         });
@@ -81,11 +81,11 @@ internal static class ResourceTextCommands
         return "vi";
     }
 
-    private static async Task<string> ReadAsync(ParseResult parsed, string? id, CancellationToken stop)
+    private static async Task<string> ReadTextAsync(ParseResult parsed, string? id, CancellationToken stop)
     {
         var cluster = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop);
         var file = Encoding.UTF8.GetString((await cluster.ReadAsync()).File);
-        return ResourceText.Of(file, id, out var fault)
+        return ResourceText.Format(file, id, out var fault)
             ?? throw new CommandFailure(ExitCode.NoSuchObject, $"{fault?.Text}");
     }
 }

@@ -11,18 +11,18 @@ internal static class AgentCommand
 {
     public static Command Create(Terminal terminal) => new("agent", "See and try the resource agents of this machine")
     {
-        List(terminal),
-        Info("info", terminal),
-        Validate(terminal),
+        CreateList(terminal),
+        CreateInfo("info", terminal),
+        CreateValidate(terminal),
         AgentTestCommand.Create(terminal),
         AgentMeasureCommand.Create(terminal),
         LinkCommand.Create(terminal),
     };
 
-    private static Command List(Terminal terminal)
+    private static Command CreateList(Terminal terminal)
     {
-        var root = AgentArguments.Root();
-        var format = Format();
+        var root = AgentArguments.RootOption();
+        var format = CreateFormatOption();
         var command = new Command("list", "List the agents that are installed") { root, format };
         command.SetAction(async parsed =>
         {
@@ -36,11 +36,11 @@ internal static class AgentCommand
         return command;
     }
 
-    public static Command Info(string name, Terminal terminal)
+    public static Command CreateInfo(string name, Terminal terminal)
     {
-        var agent = AgentArguments.Agent();
-        var root = AgentArguments.Root();
-        var format = Format();
+        var agent = AgentArguments.AgentArgument();
+        var root = AgentArguments.RootOption();
+        var format = CreateFormatOption();
         var full = new Option<bool>("--full") { Description = "Explain every parameter" };
         var command = new Command(name, "Show the meta-data of an agent: its parameters and actions")
         {
@@ -61,11 +61,11 @@ internal static class AgentCommand
         return command;
     }
 
-    private static Command Validate(Terminal terminal)
+    private static Command CreateValidate(Terminal terminal)
     {
-        var agent = AgentArguments.Agent();
-        var root = AgentArguments.Root();
-        var parameters = AgentArguments.Parameters();
+        var agent = AgentArguments.AgentArgument();
+        var root = AgentArguments.RootOption();
+        var parameters = AgentArguments.ParametersArgument();
         var command = new Command("validate", "Check the parameters of a resource, and let its agent check them")
         {
             agent, parameters, root,
@@ -74,8 +74,8 @@ internal static class AgentCommand
         {
             using var bench = new AgentBench(parsed.GetValue(root));
             var described = await AgentArguments.DescribeAsync(bench, parsed.GetRequiredValue(agent));
-            var given = AgentArguments.Read(parsed.GetValue(parameters));
-            AgentArguments.Check(described, given, terminal);
+            var values = AgentArguments.ParseParameters(parsed.GetValue(parameters));
+            AgentArguments.CheckParameters(described, values, terminal);
             if (described.Description?.Offers("validate-all") == false)
             {
                 terminal.Output.WriteLine($"{described.Agent}: these parameters exist; the agent does not check more");
@@ -84,15 +84,15 @@ internal static class AgentCommand
 
             var timeout = described.Description?.TimeoutOf("validate-all") ?? AgentBench.UsualTimeout;
             var run = await bench.RunAsync(
-                new AgentInvocation(described.Agent, "ocf-test", "validate-all", timeout) { Parameters = given });
+                new AgentInvocation(described.Agent, "ocf-test", "validate-all", timeout) { Parameters = values });
             if (!run.HasExited(0)) throw new CommandFailure(ExitCode.ClaimFailed, $"{described.Agent} refuses: {run}");
-            terminal.Output.WriteLine($"{described.Agent}: {terminal.Good("good")}");
+            terminal.Output.WriteLine($"{described.Agent}: {terminal.ColorSuccess("good")}");
             return ExitCode.Success;
         });
         return command;
     }
 
-    private static Option<string> Format()
+    private static Option<string> CreateFormatOption()
     {
         var format = new Option<string>("--output-as", "-o")
         {

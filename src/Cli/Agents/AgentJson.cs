@@ -61,7 +61,7 @@ internal static class AgentJson
         if (parameter.UniqueGroup != "") json.WriteString("uniqueGroup", parameter.UniqueGroup);
         json.WriteBoolean("reloadable", parameter.IsReloadable);
         json.WriteBoolean("deprecated", parameter.IsDeprecated);
-        WriteTexts("options", parameter.Choices, json);
+        WriteArrayIfAny("options", parameter.Choices, json);
         json.WriteString("description", parameter.ShortText);
         json.WriteString("details", parameter.LongText);
         json.WriteEndObject();
@@ -71,17 +71,17 @@ internal static class AgentJson
     {
         json.WriteStartObject();
         json.WriteString("name", action.Name);
-        if (action.Timeout is { } timeout) json.WriteNumber("timeoutSeconds", JsonText.Seconds(timeout));
-        if (action.Interval is { } interval) json.WriteNumber("intervalSeconds", JsonText.Seconds(interval));
+        if (action.Timeout is { } timeout) json.WriteNumber("timeoutSeconds", JsonText.ToSeconds(timeout));
+        if (action.Interval is { } interval) json.WriteNumber("intervalSeconds", JsonText.ToSeconds(interval));
         if (action.Depth > 0) json.WriteNumber("depth", action.Depth);
         if (action.Role != "") json.WriteString("role", action.Role);
         json.WriteEndObject();
     }
 
     private static void WriteFaults(DescribedAgent agent, Utf8JsonWriter json) =>
-        WriteTexts("faults", agent.Faults, json);
+        WriteArrayIfAny("faults", agent.Faults, json);
 
-    private static void WriteTexts(string name, IReadOnlyList<string> texts, Utf8JsonWriter json)
+    private static void WriteArrayIfAny(string name, IReadOnlyList<string> texts, Utf8JsonWriter json)
     {
         if (texts.Count == 0) return;
         json.WriteStartArray(name);

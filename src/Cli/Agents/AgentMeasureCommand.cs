@@ -10,15 +10,16 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class AgentMeasureCommand
 {
-    private const int DefaultTimes = 20;
+    private const int DefaultRounds = 20;
 
     public static Command Create(Terminal terminal)
     {
-        var agent = AgentArguments.Agent();
-        var parameters = AgentArguments.Parameters();
-        var root = AgentArguments.Root();
-        var times = NumberOption.Create("--times", "N", "How often the resource is started and stopped", DefaultTimes);
-        var to = new Option<string?>("--to")
+        var agent = AgentArguments.AgentArgument();
+        var parameters = AgentArguments.ParametersArgument();
+        var root = AgentArguments.RootOption();
+        var rounds =
+            NumberOption.Create("--times", "N", "How often the resource is started and stopped", DefaultRounds);
+        var outputFile = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --agent-times FILE'",
             HelpName = "FILE",
@@ -26,25 +27,25 @@ internal static class AgentMeasureCommand
         var promote = new Option<bool>("--promote") { Description = "Promote and demote the resource each time" };
         var command = new Command("measure", "Start and stop a resource of this agent again and again, and time it")
         {
-            agent, parameters, times, promote, to, root,
+            agent, parameters, rounds, promote, outputFile, root,
         };
         command.SetAction(async parsed =>
         {
             using var bench = new AgentBench(parsed.GetValue(root));
             var described = await AgentArguments.DescribeAsync(bench, parsed.GetRequiredValue(agent));
-            var given = AgentArguments.Read(parsed.GetValue(parameters));
-            AgentArguments.Check(described, given, terminal);
+            var values = AgentArguments.ParseParameters(parsed.GetValue(parameters));
+            AgentArguments.CheckParameters(described, values, terminal);
             if (parsed.GetValue(promote) && described.Description is not { IsPromotable: true })
                 throw new CommandFailure(ExitCode.Usage, $"{described.Agent} has no roles; leave --promote out");
-            var path = parsed.GetValue(to);
+            var path = parsed.GetValue(outputFile);
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new AgentModels();
             using var signals = new HeldSignals(terminal, "stopping the resource first");
-            var watch = new AgentStopwatch(bench, described, given) { HasRoles = parsed.GetValue(promote) };
-            await watch.RunAsync(parsed.GetValue(times), signals.First);
-            Write(watch, terminal);
-            models.Set($"{described.Agent}", watch.Model);
+            var stopwatch = new AgentStopwatch(bench, described, values) { HasRoles = parsed.GetValue(promote) };
+            await stopwatch.RunAsync(parsed.GetValue(rounds), signals.FirstInterrupt);
+            WriteResults(stopwatch, terminal);
+            models.Set($"{described.Agent}", stopwatch.Model);
             if (path is not null) TextFile.Save(path, writer => writer.Write(AgentModelsWriter.Write(models)));
-            return signals.First.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
+            return signals.FirstInterrupt.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
         });
         return command;
     }
@@ -58,17 +59,17 @@ internal static class AgentMeasureCommand
             foreach (var diagnostic in read.Diagnostics) terminal.Error.WriteLine($"{diagnostic}");
             return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of agents");
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.Usage, fault.Message);
+            throw new CommandFailure(ExitCode.Usage, exception.Message);
         }
     }
 
-    private static void Write(AgentStopwatch watch, Terminal terminal)
+    private static void WriteResults(AgentStopwatch stopwatch, Terminal terminal)
     {
-        ActionTimes.WriteTable(watch.All, terminal.Output, withReasons: true);
-        if (watch.Unseen > TimeSpan.Zero)
+        ActionTimes.WriteTable(stopwatch.All, terminal.Output, withReasons: true);
+        if (stopwatch.LongestStartLag > TimeSpan.Zero)
             terminal.Output.WriteLine(
-                $"A start ends too early: a monitor did not find the resource for another {Words.Span(watch.Unseen)}.");
+                $"A start ends too early: a monitor did not find the resource for another {HumanFormat.Duration(stopwatch.LongestStartLag)}.");
     }
 }

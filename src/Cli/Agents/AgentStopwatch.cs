@@ -12,7 +12,7 @@ internal sealed class AgentStopwatch(
     /// <summary>The exit code by which an agent reports that its resource is stopped.</summary>
     private const int NotRunning = 7;
 
-    private const int MonitorsOfEach = 3;
+    private const int MonitorsPerRound = 3;
 
     private static readonly TimeSpan MonitorInterval = TimeSpan.FromSeconds(10);
 
@@ -22,7 +22,7 @@ internal sealed class AgentStopwatch(
     /// </summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
 
     public ActionTimes Start { get; } = new("start");
 
@@ -43,13 +43,13 @@ internal sealed class AgentStopwatch(
     /// The longest time after a start during which the monitor did not find the resource. Zero if it always did at
     /// once.
     /// </summary>
-    public TimeSpan Unseen { get; private set; }
+    public TimeSpan LongestStartLag { get; private set; }
 
     /// <summary>
     /// The resource's instance name. It includes the agent's type, because agents name their files after it, and
     /// several may be measured at once.
     /// </summary>
-    private string Instance => $"ocf-test-{agent.Agent.Type}";
+    private string InstanceName => $"ocf-test-{agent.Agent.Type}";
 
     /// <summary>The measured times and failure rate, as a model of the agent for the simulator.</summary>
     public AgentModel Model => new(Start.Distribution, Stop.Distribution, Monitor.Distribution)
@@ -60,16 +60,16 @@ internal sealed class AgentStopwatch(
     };
 
     /// <exception cref="CommandFailure">The resource runs already, or its software is missing.</exception>
-    public async Task RunAsync(int times, CancellationToken stop)
+    public async Task RunAsync(int rounds, CancellationToken stop)
     {
         var probe = await CallAsync("monitor", TimeSpan.Zero);
         if (!probe.HasExited(NotRunning))
             throw new CommandFailure(ExitCode.Unavailable, $"{agent.Agent}: a monitor before the first start: {probe}");
-        for (var i = 0; i < times && !stop.IsCancellationRequested; i++)
+        for (var i = 0; i < rounds && !stop.IsCancellationRequested; i++)
         {
             Start.Add(await CallAsync("start", TimeSpan.Zero));
-            await SettleAsync();
-            for (var watched = 0; watched < MonitorsOfEach; watched++)
+            await WaitUntilRunningAsync();
+            for (var watched = 0; watched < MonitorsPerRound; watched++)
                 Monitor.Add(await CallAsync("monitor", MonitorInterval));
             if (HasRoles)
             {
@@ -78,7 +78,7 @@ internal sealed class AgentStopwatch(
             }
 
             Stop.Add(await CallAsync("stop", TimeSpan.Zero));
-            if (i + 1 < times) await Task.Delay(Pause, CancellationToken.None);
+            if (i + 1 < rounds) await Task.Delay(Pause, CancellationToken.None);
         }
     }
 
@@ -86,19 +86,19 @@ internal sealed class AgentStopwatch(
     /// Waits until the monitor finds the resource. Some agents return from start before that, which a node does not
     /// notice because it monitors later.
     /// </summary>
-    private async Task SettleAsync()
+    private async Task WaitUntilRunningAsync()
     {
-        var since = Stopwatch.StartNew();
+        var clock = Stopwatch.StartNew();
         while (true)
         {
             var monitor = await CallAsync("monitor", MonitorInterval);
-            if (monitor.HasExited(0) || since.Elapsed >= Timeout) return;
-            if (since.Elapsed > Unseen) Unseen = since.Elapsed;
+            if (monitor.HasExited(0) || clock.Elapsed >= SettleTimeout) return;
+            if (clock.Elapsed > LongestStartLag) LongestStartLag = clock.Elapsed;
         }
     }
 
     private Task<AgentRun> CallAsync(string action, TimeSpan interval) => bench.RunAsync(new AgentInvocation(
-        agent.Agent, Instance, action, agent.Description?.TimeoutOf(action) ?? AgentBench.UsualTimeout)
+        agent.Agent, InstanceName, action, agent.Description?.TimeoutOf(action) ?? AgentBench.UsualTimeout)
     {
         Parameters = parameters,
         Interval = interval,
@@ -127,13 +127,13 @@ internal sealed class ActionTimes(string action)
 
     public int Count => _times.Count;
 
-    public TimeSpan Median => At(50);
+    public TimeSpan Median => Percentile(50);
 
-    public TimeSpan Tail => At(99);
+    public TimeSpan P99 => Percentile(99);
 
     /// <summary>A normal distribution with the measured median and 99th percentile.</summary>
     public SpanDistribution Distribution => new(
-        DistributionKind.Normal, Rounded(Median), Rounded((Tail - Median) * 100 / DeviationsToTail));
+        DistributionKind.Normal, Round(Median), Round((P99 - Median) * 100 / DeviationsToTail));
 
     /// <summary>Returns the share of all runs of these actions that failed.</summary>
     public static Probability FailureRate(ActionTimes[] actions)
@@ -152,28 +152,28 @@ internal sealed class ActionTimes(string action)
         {
             var reason = withReasons && times.Failures > 0 ? $"  {times.LastFailure}" : "";
             output.WriteLine(
-                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
-                $"{Words.Span(times.Tail),9}{reason}");
+                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {HumanFormat.Duration(times.Median),9} " +
+                $"{HumanFormat.Duration(times.P99),9}{reason}");
         }
     }
 
     public void Add(AgentRun run) => Add(run.Took, run.HasExited(0) ? null : $"{run}");
 
-    public void Add(TimeSpan took, string? failure)
+    public void Add(TimeSpan duration, string? failure)
     {
-        _times.Add(took);
+        _times.Add(duration);
         if (failure is null) return;
         Failures++;
         LastFailure = failure;
     }
 
-    private TimeSpan At(int percent)
+    private TimeSpan Percentile(int percent)
     {
         var sorted = _times.Order().ToArray();
         return sorted[Math.Min(sorted.Length - 1, sorted.Length * percent / 100)];
     }
 
     /// <summary>Rounds to a multiple of 100 microseconds, and to at least that much.</summary>
-    private static TimeSpan Rounded(TimeSpan time) =>
+    private static TimeSpan Round(TimeSpan time) =>
         TimeSpan.FromMicroseconds(Math.Max(100, Math.Round(time.TotalMicroseconds / 100) * 100));
 }

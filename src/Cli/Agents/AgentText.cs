@@ -26,23 +26,23 @@ internal static class AgentText
         WriteWrapped(description.LongText, indent: "", output);
         output.WriteLine();
         output.WriteLine("Parameters");
-        var names = description.Parameters.Select(each => each.Name.Length).DefaultIfEmpty().Max();
+        var nameWidth = description.Parameters.Select(each => each.Name.Length).DefaultIfEmpty().Max();
         foreach (var parameter in description.Parameters)
         {
             output.WriteLine(
-                $"  {parameter.Name.PadRight(names)}  {parameter.Type,-7}  {TraitsOf(parameter)}{parameter.ShortText}"
+                $"  {parameter.Name.PadRight(nameWidth)}  {parameter.Type,-7}  {FormatTraits(parameter)}{parameter.ShortText}"
                     .TrimEnd());
             if (full && parameter.LongText != "")
-                WriteWrapped(parameter.LongText, new string(' ', names + 4), output);
+                WriteWrapped(parameter.LongText, new string(' ', nameWidth + 4), output);
         }
 
         output.WriteLine();
         output.WriteLine("Actions");
         foreach (var action in description.Actions)
-            output.WriteLine($"  {action.Name,-14}  {HintsOf(action)}".TrimEnd());
+            output.WriteLine($"  {action.Name,-14}  {FormatHints(action)}".TrimEnd());
     }
 
-    private static string TraitsOf(AgentParameter parameter)
+    private static string FormatTraits(AgentParameter parameter)
     {
         var traits = new List<string>();
         if (parameter.IsRequired) traits.Add("required");
@@ -55,11 +55,11 @@ internal static class AgentText
         return traits.Count == 0 ? "" : $"({string.Join(", ", traits)}) ";
     }
 
-    private static string HintsOf(AdvertisedAction action)
+    private static string FormatHints(AdvertisedAction action)
     {
         var hints = new List<string>();
-        if (action.Timeout is { } timeout) hints.Add($"timeout {Words.Exact(timeout)}");
-        if (action.Interval is { } interval) hints.Add($"every {Words.Exact(interval)}");
+        if (action.Timeout is { } timeout) hints.Add($"timeout {HumanFormat.ExactDuration(timeout)}");
+        if (action.Interval is { } interval) hints.Add($"every {HumanFormat.ExactDuration(interval)}");
         if (action.Depth > 0) hints.Add($"depth {action.Depth}");
         if (action.Role != "") hints.Add($"role {action.Role}");
         return string.Join(", ", hints);

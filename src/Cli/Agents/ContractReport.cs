@@ -14,18 +14,18 @@ internal sealed class ContractReport(Terminal terminal)
     {
         var mark = rule.Verdict switch
         {
-            RuleVerdict.Held => terminal.Good("held   "),
-            RuleVerdict.Failed => terminal.Bad("FAILED "),
+            RuleVerdict.Held => terminal.ColorSuccess("held   "),
+            RuleVerdict.Failed => terminal.ColorFailure("FAILED "),
             _ => terminal.Dim("skipped"),
         };
-        var took = rule.Took > TimeSpan.Zero ? $" ({Words.Span(rule.Took)})" : "";
-        terminal.Output.WriteLine($"  {mark}  {rule.Text}{took}");
+        var duration = rule.Took > TimeSpan.Zero ? $" ({HumanFormat.Duration(rule.Took)})" : "";
+        terminal.Output.WriteLine($"  {mark}  {rule.Text}{duration}");
         if (rule.Detail != "") terminal.Output.WriteLine($"           {rule.Detail}");
         terminal.Output.Flush();
     }
 
     /// <summary>Writes the summary line, and returns the exit code.</summary>
-    public int WriteEnd(IReadOnlyList<RuleResult> rules)
+    public int WriteSummary(IReadOnlyList<RuleResult> rules)
     {
         var failed = rules.Count(rule => rule.Verdict == RuleVerdict.Failed);
         terminal.Output.WriteLine(
@@ -42,11 +42,11 @@ internal sealed class ContractReport(Terminal terminal)
         xml.WriteStartElement("testsuites");
         xml.WriteStartElement("testsuite");
         xml.WriteAttributeString("name", agent.ToString());
-        xml.WriteAttributeString("tests", Number(rules.Count));
-        xml.WriteAttributeString("failures", Number(rules.Count(rule => rule.Verdict == RuleVerdict.Failed)));
+        xml.WriteAttributeString("tests", FormatNumber(rules.Count));
+        xml.WriteAttributeString("failures", FormatNumber(rules.Count(rule => rule.Verdict == RuleVerdict.Failed)));
         xml.WriteAttributeString("errors", "0");
-        xml.WriteAttributeString("skipped", Number(rules.Count(rule => rule.Verdict == RuleVerdict.Skipped)));
-        xml.WriteAttributeString("time", Seconds(rules.Sum(rule => rule.Took.TotalSeconds)));
+        xml.WriteAttributeString("skipped", FormatNumber(rules.Count(rule => rule.Verdict == RuleVerdict.Skipped)));
+        xml.WriteAttributeString("time", FormatSeconds(rules.Sum(rule => rule.Took.TotalSeconds)));
         foreach (var rule in rules) WriteCase(xml, agent, rule);
         xml.WriteEndElement();
         xml.WriteEndElement();
@@ -57,7 +57,7 @@ internal sealed class ContractReport(Terminal terminal)
         xml.WriteStartElement("testcase");
         xml.WriteAttributeString("classname", agent.ToString());
         xml.WriteAttributeString("name", rule.Id);
-        xml.WriteAttributeString("time", Seconds(rule.Took.TotalSeconds));
+        xml.WriteAttributeString("time", FormatSeconds(rule.Took.TotalSeconds));
         if (rule.Verdict != RuleVerdict.Held)
         {
             xml.WriteStartElement(rule.Verdict == RuleVerdict.Failed ? "failure" : "skipped");
@@ -69,7 +69,7 @@ internal sealed class ContractReport(Terminal terminal)
         xml.WriteEndElement();
     }
 
-    private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static string Seconds(double seconds) => seconds.ToString("F3", CultureInfo.InvariantCulture);
+    private static string FormatSeconds(double seconds) => seconds.ToString("F3", CultureInfo.InvariantCulture);
 }

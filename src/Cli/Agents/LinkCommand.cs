@@ -21,17 +21,17 @@ internal static class LinkCommand
     private static void Link(string folder, Terminal terminal)
     {
         var paths = Array.ConvertAll(AgentCommands.Tools, name => Path.Combine(folder, name));
-        if (Array.Find(paths, path => Path.Exists(path) && !StandInProgram.IsLinkedAt(path)) is { } taken)
+        if (Array.Find(paths, path => Path.Exists(path) && !StandInProgram.IsLinkedAt(path)) is { } conflictingPath)
             throw new CommandFailure(
-                ExitCode.Exists, $"{taken} exists; uninstall Pacemaker's tools, or name another directory");
+                ExitCode.Exists, $"{conflictingPath} exists; uninstall Pacemaker's tools, or name another directory");
         try
         {
             Directory.CreateDirectory(folder);
             foreach (var path in paths) AgentCommands.Link(path, AgentCommands.Program);
         }
-        catch (IOException fault)
+        catch (IOException exception)
         {
-            throw new CommandFailure(ExitCode.CannotCreate, $"{folder}: {fault.Message}");
+            throw new CommandFailure(ExitCode.CannotCreate, $"{folder}: {exception.Message}");
         }
 
         terminal.Output.WriteLine($"{paths.Length} tools in {folder} now run {AgentCommands.Program}");

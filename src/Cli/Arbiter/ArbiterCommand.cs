@@ -14,7 +14,7 @@ internal static class ArbiterCommand
 {
     public static Command Create(Terminal terminal) => new("arbiter", "Break the ties of clusters from a third site")
     {
-        Run(), Status(terminal), Request(terminal), Admit(terminal), Remove(terminal),
+        CreateRun(), CreateStatus(terminal), CreateRequest(terminal), CreateAdmit(terminal), CreateRemove(terminal),
     };
 
     private static Option<string> DataOption() => new("--data")
@@ -26,30 +26,31 @@ internal static class ArbiterCommand
 
     private static Argument<string> ClusterArgument() => new("CLUSTER") { Description = "The name of the cluster" };
 
-    private static Command Run()
+    private static Command CreateRun()
     {
         var data = DataOption();
         var address = new Option<string?>("--address") { Description = "Listen only at this IP address" };
         var port = NumberOption.Create(
-            "--port", "N", "The TCP port", ArbiterAddress.DefaultPort, most: IPEndPoint.MaxPort);
+            "--port", "N", "The TCP port", ArbiterAddress.DefaultPort, max: IPEndPoint.MaxPort);
         var format = new Option<LogFormat>("--log-format") { Description = "text or json" };
         var command = new Command("run", "Run the arbiter on this machine") { data, address, port, format };
         command.SetAction(async parsed =>
         {
-            var given = parsed.GetValue(address) ?? (Socket.OSSupportsIPv6 ? "::" : "0.0.0.0");
-            if (!IPAddress.TryParse(given, out var own))
-                throw new CommandFailure(ExitCode.Usage, $"--address needs an IP address, not '{given}'");
-            Accounts.SpareHomeLookup();
+            var addressText = parsed.GetValue(address) ?? (Socket.OSSupportsIPv6 ? "::" : "0.0.0.0");
+            if (!IPAddress.TryParse(addressText, out var listenAddress))
+                throw new CommandFailure(ExitCode.Usage, $"--address needs an IP address, not '{addressText}'");
+            Accounts.EnsureHomeVariable();
             DescriptorLimit.Raise();
             using var log = new NodeLog(Console.OpenStandardError(), parsed.GetValue(format), "arbiter");
             using var signals = new StopSignals();
-            return await new ArbiterProcess(parsed.GetRequiredValue(data), new(own, parsed.GetValue(port)), log)
-                .RunAsync(signals.Asked);
+            return await new ArbiterProcess(
+                parsed.GetRequiredValue(data), new(listenAddress, parsed.GetValue(port)), log)
+                .RunAsync(signals.StopRequested);
         });
         return command;
     }
 
-    private static Command Status(Terminal terminal)
+    private static Command CreateStatus(Terminal terminal)
     {
         var format = FormatOption.Create("text", "json");
         var command = new Command("status", "Show this arbiter's fingerprint, clusters and votes")
@@ -58,8 +59,8 @@ internal static class ArbiterCommand
         };
         command.SetAction(async parsed =>
         {
-            var status = await AskAsync(parsed, new AdminRequest("status"));
-            if (parsed.GetValue(format) == "text") Write(status, terminal.Output);
+            var status = await SendAsync(parsed, new AdminRequest("status"));
+            if (parsed.GetValue(format) == "text") WriteStatus(status, terminal.Output);
             else terminal.WriteBytes(stream =>
             {
                 using var json = new Utf8JsonWriter(stream, JsonText.Options);
@@ -69,16 +70,16 @@ internal static class ArbiterCommand
         return command;
     }
 
-    private static Command Request(Terminal terminal) => LocalClusterFile.Complete(
+    private static Command CreateRequest(Terminal terminal) => LocalClusterFile.AddAction(
         new Command("request", "On a node: print the command by which an arbiter admits this cluster"),
         (_, path, file) =>
         {
             var key = ClusterKey.Load(Path.Combine(Path.GetDirectoryName(path) ?? "", file.KeyFile), file.Cluster.Name);
             terminal.Error.WriteLine("Run this on the arbiter. It contains no secret.");
-            terminal.Output.WriteLine($"ocf arbiter admit {key.Name} {TlsIdentity.Of(key).Fingerprint}");
+            terminal.Output.WriteLine($"ocf arbiter admit {key.Name} {TlsIdentity.FromClusterKey(key).Fingerprint}");
         });
 
-    private static Command Admit(Terminal terminal)
+    private static Command CreateAdmit(Terminal terminal)
     {
         var cluster = ClusterArgument();
         var key = new Argument<string>("FINGERPRINT") { Description = "As 'ocf arbiter request' prints it on a node" };
@@ -87,7 +88,7 @@ internal static class ArbiterCommand
         command.SetAction(async parsed =>
         {
             var name = parsed.GetRequiredValue(cluster);
-            var status = await AskAsync(
+            var status = await SendAsync(
                 parsed, new("admit", name, parsed.GetRequiredValue(key).ToLowerInvariant(), parsed.GetValue(force)));
             var host = status.Address is "::" or "0.0.0.0" ? Dns.GetHostName() : status.Address;
             var port = status.Port == ArbiterAddress.DefaultPort ? "" : $" --port {status.Port}";
@@ -97,7 +98,7 @@ internal static class ArbiterCommand
         return command;
     }
 
-    private static Command Remove(Terminal terminal)
+    private static Command CreateRemove(Terminal terminal)
     {
         var cluster = ClusterArgument();
         var force = new Option<bool>("--force") { Description = "Also while nodes of the cluster are connected" };
@@ -107,37 +108,37 @@ internal static class ArbiterCommand
         };
         command.SetAction(async parsed =>
         {
-            await AskAsync(parsed, new("remove", parsed.GetRequiredValue(cluster), Force: parsed.GetValue(force)));
+            await SendAsync(parsed, new("remove", parsed.GetRequiredValue(cluster), Force: parsed.GetValue(force)));
             terminal.Output.WriteLine($"removed {parsed.GetRequiredValue(cluster)}");
         });
         return command;
     }
 
     /// <summary>Sends a request to the arbiter that runs in the <c>--data</c> folder, and returns its status.</summary>
-    private static async Task<ArbiterStatus> AskAsync(ParseResult parsed, AdminRequest request)
+    private static async Task<ArbiterStatus> SendAsync(ParseResult parsed, AdminRequest request)
     {
         var data = parsed.GetRequiredValue<string>("--data");
         try
         {
-            var answer = await ArbiterControl.AskAsync(data, request)
+            var answer = await ArbiterControl.SendRequestAsync(data, request)
                 ?? throw new CommandFailure(ExitCode.Indeterminate, "the arbiter has not answered; see its log");
-            if (answer.Refusal is { } why) throw new CommandFailure(ExitCode.Unsatisfied, why);
+            if (answer.Refusal is { } reason) throw new CommandFailure(ExitCode.Unsatisfied, reason);
             return answer.Status;
         }
-        catch (SocketException fault)
+        catch (SocketException exception)
         {
-            throw fault.SocketErrorCode == SocketError.AccessDenied
+            throw exception.SocketErrorCode == SocketError.AccessDenied
                 ? new CommandFailure(ExitCode.Unavailable, $"{data}: permission denied; run this command as root")
                 : new CommandFailure(
                     ExitCode.NotConnected, $"no arbiter runs in {data}; start it with: systemctl start ocf-arbiter");
         }
-        catch (ConfigurationFault fault)
+        catch (ConfigurationFault exception)
         {
-            throw new CommandFailure(ExitCode.Usage, fault.Message);
+            throw new CommandFailure(ExitCode.Usage, exception.Message);
         }
     }
 
-    private static void Write(ArbiterStatus status, TextWriter output)
+    private static void WriteStatus(ArbiterStatus status, TextWriter output)
     {
         output.WriteLine($"Arbiter at {new IPEndPoint(IPAddress.Parse(status.Address), status.Port)}");
         output.WriteLine($"  fingerprint: {status.Fingerprint}");

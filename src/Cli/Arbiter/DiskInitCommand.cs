@@ -11,7 +11,7 @@ internal static class DiskInitCommand
         var device = new Argument<string>("DEVICE") { Description = "An empty shared block device of at least 1 MiB" };
         var force = new Option<bool>("--force") { Description = "Erase an existing quorum disk, but no other data" };
         var command = new Command("init", "Make a device the quorum disk of this cluster") { device, force };
-        return LocalClusterFile.Complete(command, (parsed, _, file) =>
+        return LocalClusterFile.AddAction(command, (parsed, _, file) =>
         {
             var path = parsed.GetRequiredValue(device);
             new QuorumDiskFile(path, file.Cluster.Name).Initialise(parsed.GetValue(force));

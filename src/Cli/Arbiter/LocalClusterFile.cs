@@ -11,7 +11,7 @@ internal static class LocalClusterFile
 {
     /// <summary>Adds the <c>--config</c> option to a command, and an action that reads the file.</summary>
     /// <param name="run">Runs the command, given the path of the file and its parsed content.</param>
-    public static Command Complete(Command command, Action<ParseResult, string, ClusterFile> run)
+    public static Command AddAction(Command command, Action<ParseResult, string, ClusterFile> run)
     {
         var config = new Option<string>("--config")
         {
@@ -29,10 +29,10 @@ internal static class LocalClusterFile
             {
                 run(parsed, path, ConfigurationApplier.Read(File.ReadAllBytes(path), path));
             }
-            catch (Exception fault) when (fault is ConfigurationFault or IOException)
+            catch (Exception exception) when (exception is ConfigurationFault or IOException)
             {
                 throw new CommandFailure(
-                    fault is IOException ? ExitCode.CannotCreate : ExitCode.BadConfiguration, fault.Message);
+                    exception is IOException ? ExitCode.CannotCreate : ExitCode.BadConfiguration, exception.Message);
             }
         });
         return command;

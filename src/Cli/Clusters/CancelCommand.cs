@@ -26,13 +26,13 @@ internal static class CancelCommand
 
     private static async Task RunAsync(RunningCluster cluster, bool isDryRun, Terminal terminal)
     {
-        var decided = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
+        var decision = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
             new CancelProcedure(cluster.RemainingTime, isDryRun), cluster.RemainingTime, cluster.Stop);
-        var text = string.Join("; ", decided.Objections.Select(each => each.Why));
-        if (decided.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable))
-            throw new CommandFailure(ProcedureClient.ExitCodeOf(decided.Outcome), text);
+        var text = string.Join("; ", decision.Objections.Select(each => each.Why));
+        if (decision.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable))
+            throw new CommandFailure(ProcedureClient.ExitCodeOf(decision.Outcome), text);
         // "Acceptable" is the outcome of a dry run that would have changed something.
-        terminal.DryRun.Changes = decided.Outcome == ChangeOutcome.Acceptable;
+        terminal.DryRun.WouldChange = decision.Outcome == ChangeOutcome.Acceptable;
         terminal.Output.WriteLine(text);
     }
 }

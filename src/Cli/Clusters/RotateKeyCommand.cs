@@ -32,21 +32,21 @@ internal static class RotateKeyCommand
     }
 
     private static async Task RunAsync(
-        RunningCluster cluster, string? given, bool isForced, bool isDryRun, Terminal terminal)
+        RunningCluster cluster, string? newKey, bool isForced, bool isDryRun, Terminal terminal)
     {
         var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration");
         // A cluster file names a previous key only while a rotation is unfinished, in which case this resumes it.
-        var old = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
-        if (old != file.KeyFile && !isDryRun)
-            terminal.Output.WriteLine($"going on with the rotation from {old} to {file.KeyFile}");
-        var goal = new ProcedureGoal(ProcedureKind.RotateKey, OldKey: old, NewKey: given ?? "");
-        var decided = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
-        foreach (var each in decided.Objections) terminal.Error.WriteLine($"warning: {each.Why}");
+        var oldKey = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
+        if (oldKey != file.KeyFile && !isDryRun)
+            terminal.Output.WriteLine($"going on with the rotation from {oldKey} to {file.KeyFile}");
+        var goal = new ProcedureGoal(ProcedureKind.RotateKey, OldKey: oldKey, NewKey: newKey ?? "");
+        var decision = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
+        foreach (var each in decision.Objections) terminal.Error.WriteLine($"warning: {each.Why}");
         var status = await cluster.StatusAsync();
         var nodes = string.Join(", ", from each in status.Nodes where each.IsMember select each.Name);
         if (isDryRun)
         {
-            PrintDryRun(file, given, nodes, terminal);
+            PrintDryRun(file, newKey, nodes, terminal);
             return;
         }
 
@@ -54,19 +54,19 @@ internal static class RotateKeyCommand
         terminal.Output.WriteLine($"done: the key of {nodes} is {key}");
     }
 
-    private static void PrintDryRun(ClusterFile file, string? given, string nodes, Terminal terminal)
+    private static void PrintDryRun(ClusterFile file, string? newKey, string nodes, Terminal terminal)
     {
         var steps = new List<string>();
-        var old = file.FormerKeyFile;
-        if (old == "" && given != file.KeyFile)
+        var oldKey = file.FormerKeyFile;
+        if (oldKey == "" && newKey != file.KeyFile)
         {
-            if (given is null) steps.Add($"store a new key on {nodes}");
-            old = file.KeyFile;
-            steps.Add($"accept {given ?? "it"} beside {old}");
+            if (newKey is null) steps.Add($"store a new key on {nodes}");
+            oldKey = file.KeyFile;
+            steps.Add($"accept {newKey ?? "it"} beside {oldKey}");
         }
 
-        if (old != "") steps.Add($"drop and delete {old}, once all nodes and arbiters have the new key");
-        terminal.DryRun.Changes = steps.Count > 0;
+        if (oldKey != "") steps.Add($"drop and delete {oldKey}, once all nodes and arbiters have the new key");
+        terminal.DryRun.WouldChange = steps.Count > 0;
         terminal.Output.WriteLine($"rotate-key: the cluster would {(steps.Count == 0 ? "do nothing" : "do this:")}");
         foreach (var step in steps) terminal.Output.WriteLine($"  {step}");
     }

@@ -22,7 +22,7 @@ internal static class StopCommand
             "SECONDS",
             "Seconds to wait",
             defaultValue: 600,
-            most: (int)OrderGiven.MaxPatience.TotalSeconds);
+            max: (int)OrderGiven.MaxPatience.TotalSeconds);
         var command = new Command("stop", "Stop all managed resources in their order, and then all nodes")
         {
             all, socket, dryRun, timeout,
@@ -34,7 +34,7 @@ internal static class StopCommand
             if (!parsed.GetValue(all) && !parsed.GetValue(dryRun))
                 throw new CommandFailure(
                     ExitCode.Usage, $"{Name}: add --all to stop every node, or stop one with 'ocf node leave'");
-            var path = LocalNode.PathOf(parsed.GetValue(socket));
+            var path = LocalNode.ResolveSocketPath(parsed.GetValue(socket));
             var previews = new Previews(Name, path, terminal, stop);
             if (parsed.GetValue(dryRun))
             {
@@ -45,10 +45,11 @@ internal static class StopCommand
             }
 
             var status = await LocalNode.StatusAsync(path, stop);
-            var foreseen = await previews.TryGetAsync(new PreviewStop());
+            var initialPreview = await previews.TryGetAsync(new PreviewStop());
             var stopping = StopAsync(path, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-            await WatchAsync(stopping, foreseen, previews, terminal);
-            return Report(status, foreseen is { Outcome: OperatorOutcome.Done } ? foreseen.Steps : null, terminal);
+            await WatchAsync(stopping, initialPreview, previews, terminal);
+            return PrintResult(
+                status, initialPreview is { Outcome: OperatorOutcome.Done } ? initialPreview.Steps : null, terminal);
         });
         return command;
     }
@@ -56,19 +57,19 @@ internal static class StopCommand
     private static bool IsAction(PreviewStep step) => step.Action != PreviewStep.LeaveRunning;
 
     /// <summary>Returns the first predicted harm to a node, which a failed resource stop causes, or null.</summary>
-    private static Consequence? BlockerIn(Previewed? preview) =>
+    private static Consequence? FindBlocker(Previewed? preview) =>
         preview?.Consequences.FirstOrDefault(each => each is { Kind: Consequence.Node, IsHarmful: true });
 
     /// <summary>
     /// Waits for the cluster to stop. Meanwhile it warns of any failed resource stop, whether that failed before the
     /// command or during it.
     /// </summary>
-    private static async Task WatchAsync(Task stopping, Previewed? foreseen, Previews previews, Terminal terminal)
+    private static async Task WatchAsync(Task stopping, Previewed? initialPreview, Previews previews, Terminal terminal)
     {
         var warned = new HashSet<Consequence>();
-        for (var latest = foreseen; ; latest = await previews.TryGetAsync(new PreviewStop()))
+        for (var latest = initialPreview; ; latest = await previews.TryGetAsync(new PreviewStop()))
         {
-            if (BlockerIn(latest) is { } blocker && warned.Add(blocker))
+            if (FindBlocker(latest) is { } blocker && warned.Add(blocker))
                 terminal.Error.WriteLine($"warning: {Name}: the cluster will {blocker.Text}");
             if (await Task.WhenAny(stopping, Task.Delay(CheckInterval)) == stopping) break;
         }
@@ -83,7 +84,7 @@ internal static class StopCommand
         {
             await new Cluster(socket).Orders.StopClusterAsync(timeout, stop);
         }
-        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
+        catch (Exception fault) when (ExitCode.FromException(fault) is { } code)
         {
             throw new CommandFailure(code, code == ExitCode.Indeterminate
                 ? $"{Name}: not known to be done: {fault.Message}; see 'ocf status' on each node"
@@ -97,26 +98,26 @@ internal static class StopCommand
     /// The steps of the earlier dry run, used because no node is left to ask afterwards. Null if there was no dry run.
     /// </param>
     /// <param name="terminal">Receives the output.</param>
-    private static int Report(ClusterStatus before, IReadOnlyList<PreviewStep>? steps, Terminal terminal)
+    private static int PrintResult(ClusterStatus before, IReadOnlyList<PreviewStep>? steps, Terminal terminal)
     {
-        var left = steps?.Where(each => !IsAction(each)).ToList() ?? [];
-        (string Word, string Nodes)[] ends =
+        var leftRunning = steps?.Where(each => !IsAction(each)).ToList() ?? [];
+        (string Word, string Nodes)[] outcomes =
         [
-            ("stopped", Names(node => node.IsMember && !left.Exists(each => each.Node == node.Name))),
-            ("detached", Names(node => node.IsMember && left.Exists(each => each.Node == node.Name))),
+            ("stopped", JoinNodeNames(node => node.IsMember && !leftRunning.Exists(each => each.Node == node.Name))),
+            ("detached", JoinNodeNames(node => node.IsMember && leftRunning.Exists(each => each.Node == node.Name))),
         ];
-        var summary = from end in ends where end.Nodes != "" select $"{end.Word} {end.Nodes}";
+        var summary = from outcome in outcomes where outcome.Nodes != "" select $"{outcome.Word} {outcome.Nodes}";
         terminal.Output.WriteLine($"{Name}: {string.Join("; ", summary)}");
-        foreach (var each in left) terminal.Output.WriteLine($"  left running: {each.Resource} on {each.Node}");
+        foreach (var each in leftRunning) terminal.Output.WriteLine($"  left running: {each.Resource} on {each.Node}");
         if (steps is null)
             terminal.Error.WriteLine($"warning: {Name}: what is unmanaged or in maintenance may be left running");
-        var lost = Names(node => node.IsUnclean);
+        var lost = JoinNodeNames(node => node.IsUnclean);
         if (lost != "")
             throw new CommandFailure(
                 ExitCode.Indeterminate, $"{Name}: could not reach {lost}; run 'systemctl stop ocf' there");
         return ExitCode.Success;
 
-        string Names(Func<NodeSummary, bool> isMeant) =>
-            string.Join(", ", before.Nodes.Where(isMeant).Select(node => node.Name));
+        string JoinNodeNames(Func<NodeSummary, bool> predicate) =>
+            string.Join(", ", before.Nodes.Where(predicate).Select(node => node.Name));
     }
 }

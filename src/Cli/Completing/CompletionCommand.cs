@@ -17,27 +17,28 @@ internal static class CompletionCommand
         complete -o default -F _ocf ocf
         """;
 
-    /// <param name="program">Builds the complete command tree.</param>
-    public static Command Create(Terminal terminal, Func<Command> program)
+    /// <param name="buildTree">Builds the complete command tree.</param>
+    public static Command Create(Terminal terminal, Func<Command> buildTree)
     {
-        var line = new Option<string?>("--of") { Description = "What has been typed until now", Hidden = true };
-        var command = new Command("completion", "Print what a shell needs to complete commands: bash, zsh") { line };
+        var typedLine = new Option<string?>("--of") { Description = "What has been typed until now", Hidden = true };
+        var command =
+            new Command("completion", "Print what a shell needs to complete commands: bash, zsh") { typedLine };
         command.SetAction(parsed =>
         {
-            if (parsed.GetValue(line) is not { } typed) terminal.Output.WriteLine(Script);
+            if (parsed.GetValue(typedLine) is not { } typed) terminal.Output.WriteLine(Script);
             else
-                foreach (var word in WordsAfter(typed, program()))
+                foreach (var word in GetCompletions(typed, buildTree()))
                     terminal.Output.WriteLine(word);
         });
         return command;
     }
 
-    private static IEnumerable<string> WordsAfter(string typed, Command program)
+    private static IEnumerable<string> GetCompletions(string typed, Command root)
     {
         // The first word is the path by which the program was called.
         var firstSpace = typed.IndexOf(' ');
         var arguments = firstSpace > 0 ? typed[firstSpace..] : "";
-        var parsed = program.Parse("ocf" + arguments);
+        var parsed = root.Parse("ocf" + arguments);
         if (parsed.CommandResult.Command is TestbedCommand && TestbedProgram.IsInstalled) throw new TestbedNeeded();
         return parsed.GetCompletions().Select(each => each.Label);
     }

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class WaitCommand
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
     public static Command Create(Terminal terminal)
     {
@@ -27,7 +27,7 @@ internal static class WaitCommand
                 if (clock.Elapsed.TotalSeconds >= seconds)
                     throw new CommandFailure(
                         ExitCode.Timeout, $"not true after {seconds} s: {condition.Explanation}");
-                await Task.Delay(Pause, stop);
+                await Task.Delay(PollInterval, stop);
             }
 
             terminal.Output.WriteLine($"true: {condition.Explanation}");

@@ -11,7 +11,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
-    public bool ConcernsResources => difference.Outdated.Count + difference.Created.Count > 0;
+    public bool AffectsResources => difference.Outdated.Count + difference.Created.Count > 0;
 
     /// <summary>Runs a command that changes the configuration.</summary>
     public static Task<int> RunAsync(RunningCluster cluster, Func<RunningCluster, Task> command) =>
@@ -28,10 +28,10 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// <summary>Returns when this node runs the revision, in a quorate view whose members agree on it.</summary>
     public async Task AwaitInForceAsync()
     {
-        var runs = await cluster.Client.Configuration.WaitForAsync(revision, cluster.RemainingTime, cluster.Stop);
-        if (runs.Obstacle is { } why)
+        var progress = await cluster.Client.Configuration.WaitForAsync(revision, cluster.RemainingTime, cluster.Stop);
+        if (progress.Obstacle is { } why)
             throw new CommandFailure(
-                runs.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
+                progress.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
         while (!await IsQuorateAsync())
         {
             if (cluster.IsOverdue)
@@ -54,8 +54,8 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var status = await cluster.StatusWithFactsAsync();
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         // The affected resources are the changed ones and the parts of the subject.
-        var concerned = status.Resources.Where(each => changed.Contains(each.Id)
-            || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
+        var affected = status.Resources.Where(each => changed.Contains(each.Id)
+            || (subject is not null && each.IsPartOf(subject) && !HadFailedStopBefore(each, before))).ToList();
         var findings = status.ToSnapshot().Findings;
         // An orphan is a resource that is no longer configured. This is the message for one that the change has left.
         var leftRunning =
@@ -63,12 +63,12 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         // Any failed stop may be what keeps a deleted resource running.
         var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
         var runFailures =
-            from each in concerned
+            from each in affected
             where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
             from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
             select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})";
         var stopFailures =
-            from each in concerned
+            from each in affected
             from stuck in each.Instances
             where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
             select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
@@ -82,15 +82,16 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
             where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
             select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
         string[] failures = [.. runFailures, .. stopFailures, .. orphanStopFailures, .. blockingStopFailures];
-        var others = string.Concat(
-            from each in status.Resources.Except(concerned)
-            where !each.RunsOn.Any() && before?.Resources.Any(was => was.Id == each.Id && was.RunsOn.Any()) == true
+        var alsoStopped = string.Concat(
+            from each in status.Resources.Except(affected)
+            where !each.RunsOn.Any()
+                && before?.Resources.Any(previous => previous.Id == each.Id && previous.RunsOn.Any()) == true
             select $"; '{each.Id}' has stopped too");
         if (failures.Length > 0)
             throw new CommandFailure(
-                ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{others}");
+                ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{alsoStopped}");
         if (leftRunning is not null) return leftRunning;
-        if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + others : null;
+        if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + alsoStopped : null;
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()
                 select $"'{each.Id}' does not run: {each.Obstacle}").FirstOrDefault();
@@ -115,9 +116,10 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// Returns whether the resource's stop had already failed before an edit that neither enables nor disables it. Such
     /// a failure is not blamed on the edit.
     /// </summary>
-    private static bool WasBlocked(ResourceSummary now, ClusterStatus? before) =>
-        before?.Resources.FirstOrDefault(each => each.Id == now.Id) is { } was && was.IsDisabled == now.IsDisabled
-        && was.Instances.Any(each => each.State == ResourceState.StopFailed);
+    private static bool HadFailedStopBefore(ResourceSummary now, ClusterStatus? before) =>
+        before?.Resources.FirstOrDefault(each => each.Id == now.Id) is { } previous
+            && previous.IsDisabled == now.IsDisabled
+        && previous.Instances.Any(each => each.State == ResourceState.StopFailed);
 
     /// <summary>
     /// Returns whether the node is quorate and has a complete status. A lost connection is not an error, because a node

@@ -9,16 +9,16 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ChangePreview
 {
-    private const string What = "with this change";
+    private const string Heading = "with this change";
 
-    /// <param name="decided">The cluster's answer to the dry run of the change.</param>
+    /// <param name="decision">The cluster's answer to the dry run of the change.</param>
     public static async Task PrintAsync(
-        RunningCluster cluster, byte[] file, ChangeDecided decided, ChangeOptions options, Terminal terminal)
+        RunningCluster cluster, byte[] file, ChangeDecided decision, ChangeOptions options, Terminal terminal)
     {
-        terminal.DryRun.Changes ??= false;
-        terminal.DryRun.Refusals.AddRange(RefusalsOf(decided, options));
-        if (decided.Outcome != ChangeOutcome.Unchanged)
-            Previews.Print(What, await ForeseeAsync(cluster, file, decided), terminal);
+        terminal.DryRun.WouldChange ??= false;
+        terminal.DryRun.Refusals.AddRange(RefusalsOf(decision, options));
+        if (decision.Outcome != ChangeOutcome.Unchanged)
+            Previews.Print(Heading, await GetPreviewAsync(cluster, file, decision), terminal);
     }
 
     /// <summary>
@@ -26,16 +26,17 @@ internal static class ChangePreview
     /// are not slowed; their output still names a loss of quorum or of clients.
     /// </summary>
     public static async Task ConfirmAsync(
-        RunningCluster cluster, byte[] file, ulong expected, ChangeOptions options, Terminal terminal)
+        RunningCluster cluster, byte[] file, ulong expectedRevision, ChangeOptions options, Terminal terminal)
     {
         try
         {
-            var decided = await cluster.Client.Configuration.ChangeAsync(
-                file, expected, options with { IsDryRun = true, Timeout = cluster.RemainingTime }, cluster.Stop);
-            if (decided.Outcome == ChangeOutcome.Unchanged || RefusalsOf(decided, options).Any()) return;
-            var found = (await ForeseeAsync(cluster, file, decided)).Consequences;
-            Previews.Confirm(What, found, terminal);
-            if (found.Any(each => each.IsHarmful)) cluster.RestartTimeout();
+            var decision = await cluster.Client.Configuration.ChangeAsync(
+                file, expectedRevision, options with { IsDryRun = true, Timeout = cluster.RemainingTime },
+                cluster.Stop);
+            if (decision.Outcome == ChangeOutcome.Unchanged || RefusalsOf(decision, options).Any()) return;
+            var consequences = (await GetPreviewAsync(cluster, file, decision)).Consequences;
+            Previews.Confirm(Heading, consequences, terminal);
+            if (consequences.Any(each => each.IsHarmful)) cluster.RestartTimeout();
         }
         catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)
         {
@@ -44,18 +45,18 @@ internal static class ChangePreview
     }
 
     /// <summary>Returns the reasons why the change would be refused, without those that --force overrides.</summary>
-    private static IEnumerable<string> RefusalsOf(ChangeDecided decided, ChangeOptions options) =>
-        decided.Outcome == ChangeOutcome.Outdated
+    private static IEnumerable<string> RefusalsOf(ChangeDecided decision, ChangeOptions options) =>
+        decision.Outcome == ChangeOutcome.Outdated
             ? ["another change came first"]
-            : from each in decided.Objections where !(each.CanBeForced && options.IsForced) select each.Why;
+            : from each in decision.Objections where !(each.CanBeForced && options.IsForced) select each.Why;
 
     /// <summary>
     /// Asks the cluster what the change would do. If the nodes must restart for it, the effect on all clients is added.
     /// </summary>
-    private static async Task<Previewed> ForeseeAsync(RunningCluster cluster, byte[] file, ChangeDecided decided)
+    private static async Task<Previewed> GetPreviewAsync(RunningCluster cluster, byte[] file, ChangeDecided decision)
     {
-        var preview = await cluster.Client.Configuration.ForeseeAsync(file, decided, cluster.Stop);
-        return decided.RestartsFor.Count == 0
+        var preview = await cluster.Client.Configuration.PreviewInFullAsync(file, decision, cluster.Stop);
+        return decision.RestartsFor.Count == 0
             ? preview
             : preview with { Consequences = [.. preview.Consequences, Consequences.OfAllClients()] };
     }

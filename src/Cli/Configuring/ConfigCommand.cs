@@ -21,35 +21,37 @@ internal static class ConfigCommand
         return new Command("config", "See and change the configuration of the running cluster")
         {
             check,
-            Make("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
-                terminal.Output.Write(Show(await cluster.ReadAsync(), parsed.GetValue(format)))),
-            Make(
+            CreateSubcommand("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
+                terminal.Output.Write(FormatConfiguration(await cluster.ReadAsync(), parsed.GetValue(format)))),
+            CreateSubcommand(
                 "diff", "Show what a cluster file would change, and what forbids it",
-                [file, new DryRunOptions.Format()],
+                [file, new DryRunOptions.FormatChoice()],
                 (parsed, cluster) => ApplyFileAsync(parsed, cluster, isDryRun: true)),
-            Make(
+            CreateSubcommand(
                 "apply", "Apply a cluster file to the running cluster",
                 [file, force, dryRun, noWait],
                 (parsed, cluster) => ApplyFileAsync(parsed, cluster, parsed.GetValue(dryRun))),
-            Make("history", "List the last changes: when, by which user, and what", parts: [], (_, cluster) =>
+            CreateSubcommand(
+                "history", "List the last changes: when, by which user, and what", symbols: [], (_, cluster) =>
                 PrintHistoryAsync(cluster, terminal)),
-            Make("rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
+            CreateSubcommand(
+                "rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
                 RollBackAsync),
         };
 
         async Task RollBackAsync(ParseResult parsed, RunningCluster cluster)
         {
-            var wanted = parsed.GetRequiredValue(number);
+            var revision = parsed.GetRequiredValue(number);
             var history = await cluster.ReadHistoryAsync();
-            if (!history.TryGetValue(wanted, out var change) || change is null)
-                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
-            var earlier = RevisionHeader.Split(change.File, $"change {wanted}").File;
-            await ApplyAsync(parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}", running =>
+            if (!history.TryGetValue(revision, out var change) || change is null)
+                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {revision} any more");
+            var earlier = RevisionHeader.Split(change.File, $"change {revision}").File;
+            await ApplyAsync(parsed, cluster, parsed.GetValue(dryRun), $"change {revision}", running =>
             {
                 // Use the keys of the latest change, because the running file may be an edit that names a retired key.
                 var latest = history.Last().Value?.File ?? running;
                 var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
-                return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.KeepInRollback, terminal);
+                return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
             });
         }
 
@@ -60,11 +62,12 @@ internal static class ConfigCommand
         }
 
         async Task ApplyAsync(
-            ParseResult parsed, RunningCluster cluster, bool isDryRun, string name, Func<byte[], byte[]> write)
+            ParseResult parsed, RunningCluster cluster, bool isDryRun, string name, Func<byte[], byte[]> buildFile)
         {
             var options = new ChangeOptions { IsForced = parsed.GetValue(force), IsDryRun = isDryRun };
-            var change = await new ConfigurationApplier(cluster, terminal, options).ReplaceAsync(write, name);
-            if (change is { ConcernsResources: true } && !parsed.GetValue(noWait)) await AwaitAsync(change, terminal);
+            var change = await new ConfigurationApplier(cluster, terminal, options).ReplaceAsync(buildFile, name);
+            if (change is { AffectsResources: true } && !parsed.GetValue(noWait))
+                await AwaitCarriedOutOrWarnAsync(change, terminal);
         }
     }
 
@@ -78,7 +81,7 @@ internal static class ConfigCommand
     /// Waits for the change to be carried out, but only warns if that takes too long. Scripts expect success once a
     /// file is in force, however long its resources take to start.
     /// </summary>
-    private static async Task AwaitAsync(AppliedChange change, Terminal terminal)
+    private static async Task AwaitCarriedOutOrWarnAsync(AppliedChange change, Terminal terminal)
     {
         try
         {
@@ -95,36 +98,38 @@ internal static class ConfigCommand
     /// Carries the modes that commands have set over into the new file. The node does this for any client, but doing it
     /// here too makes the printed difference and steps accurate.
     /// </summary>
-    private static byte[] KeepModes(byte[] running, byte[] file, Func<string, string, string> keep, Terminal terminal)
+    private static byte[] KeepModes(
+        byte[] running, byte[] file, Func<string, string, string> mergeModes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(file);
-        var kept = CompatibilityMode.ReplacesCommandedModes
-            ? Scenarios.CommandedModes.Override(Encoding.UTF8.GetString(running), text)
-            : keep(Encoding.UTF8.GetString(running), text);
-        foreach (var (mode, isOn) in Scenarios.CommandedModes.Differences(kept, text))
+        var merged = CompatibilityMode.ReplacesCommandedModes
+            ? Scenarios.CommandedModes.OverrideModes(Encoding.UTF8.GetString(running), text)
+            : mergeModes(Encoding.UTF8.GetString(running), text);
+        foreach (var (mode, isOn) in Scenarios.CommandedModes.Differences(merged, text))
         {
             var state = isOn ? $"on; to end it, run: {Scenarios.CommandedModes.CommandToEnd(mode)}" : "off";
             terminal.Output.WriteLine($"{mode} stays as a command has set it, which is {state}");
         }
 
-        return kept == text ? file : Encoding.UTF8.GetBytes(kept);
+        return merged == text ? file : Encoding.UTF8.GetBytes(merged);
     }
 
-    private static string Show(ConfigurationRevision runs, string? format) => format switch
+    private static string FormatConfiguration(ConfigurationRevision running, string? format) => format switch
     {
-        "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(runs.File)) + "\n",
+        "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(running.File)) + "\n",
         "xml" =>
-            Pacemaker.CibWriter.Write(ConfigurationApplier.Read(runs.File, "the running configuration").Cluster) + "\n",
-        _ => RevisionHeader.Add(runs.Revision, runs.File),
+            Pacemaker.CibWriter.Write(ConfigurationApplier.Read(running.File, "the running configuration").Cluster)
+                + "\n",
+        _ => RevisionHeader.Add(running.Revision, running.File),
     };
 
-    private static Command Make(
-        string name, string description, Symbol[] parts, Func<ParseResult, RunningCluster, Task> run)
+    private static Command CreateSubcommand(
+        string name, string description, Symbol[] symbols, Func<ParseResult, RunningCluster, Task> run)
     {
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         var command = new Command(name, description) { socket, timeout };
-        foreach (var part in parts)
+        foreach (var part in symbols)
         {
             if (part is Argument argument) command.Add(argument);
             else if (part is Option option) command.Add(option);
@@ -139,7 +144,7 @@ internal static class ConfigCommand
     private static async Task PrintHistoryAsync(RunningCluster cluster, Terminal terminal)
     {
         var running = (await cluster.ReadAsync()).Revision;
-        var last = default(Scenarios.ClusterFile);
+        var previous = default(Scenarios.ClusterFile);
         foreach (var (number, change) in await cluster.ReadHistoryAsync())
         {
             if (change is null)
@@ -149,13 +154,13 @@ internal static class ConfigCommand
             }
 
             var time = change.At.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
-            var here = number == running ? ", which this node runs" : "";
-            terminal.Output.WriteLine($"change {number}, {time}, by {change.By}{here}");
+            var runningNote = number == running ? ", which this node runs" : "";
+            terminal.Output.WriteLine($"change {number}, {time}, by {change.By}{runningNote}");
             var file = ConfigurationApplier.Read(change.File, $"change {number}");
-            if (last is not null)
-                foreach (var line in new ConfigurationDifference(last.Cluster, file.Cluster).Lines)
+            if (previous is not null)
+                foreach (var line in new ConfigurationDifference(previous.Cluster, file.Cluster).Lines)
                     terminal.Output.WriteLine($"  {line}");
-            last = file;
+            previous = file;
         }
     }
 
@@ -164,6 +169,6 @@ internal static class ConfigCommand
         // Parse the file before modes are added to it, so that errors give the line numbers of the file as written.
         var written = InputFiles.ReadBytes(path);
         ConfigurationApplier.Read(written, path);
-        return KeepModes(running, written, Scenarios.CommandedModes.Keep, terminal);
+        return KeepModes(running, written, Scenarios.CommandedModes.PreserveModes, terminal);
     }
 }

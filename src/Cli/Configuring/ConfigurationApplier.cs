@@ -28,18 +28,18 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// Applies a whole file. If the file has the revision header of <c>ocf config show</c>, it replaces only that
     /// revision, unless the change is forced.
     /// </summary>
-    /// <param name="write">Returns the new file, given the running one.</param>
+    /// <param name="buildFile">Returns the new file, given the running one.</param>
     /// <param name="name">The name of the new file in error messages.</param>
     /// <returns>The applied change, or null after a dry run.</returns>
-    public async Task<AppliedChange?> ReplaceAsync(Func<byte[], byte[]> write, string name)
+    public async Task<AppliedChange?> ReplaceAsync(Func<byte[], byte[]> buildFile, string name)
     {
         var running = await cluster.ReadAsync();
-        var written = write(running.File);
+        var written = buildFile(running.File);
         var (revision, file) = RevisionHeader.Split(written, name);
-        var expected = options.IsForced ? running.Revision : revision ?? running.Revision;
+        var expectedRevision = options.IsForced ? running.Revision : revision ?? running.Revision;
         var next = Read(written, name);
-        var sent = await SendAsync(running, file, next, expected);
-        return await ReportAsync(sent);
+        var submitted = await SendAsync(running, file, next, expectedRevision);
+        return await ReportAsync(submitted);
     }
 
     /// <summary>Applies an edit. If another change comes first, the edit is made again on top of that one.</summary>
@@ -49,17 +49,18 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         {
             var running = await cluster.ReadAsync();
             var file = edit(running.File);
-            var sent = await SendAsync(running, file, Read(file, "the changed configuration"), running.Revision);
-            if (sent.Decided.Outcome != ChangeOutcome.Outdated || cluster.IsOverdue) return await ReportAsync(sent);
+            var submitted = await SendAsync(running, file, Read(file, "the changed configuration"), running.Revision);
+            if (submitted.Decision.Outcome != ChangeOutcome.Outdated || cluster.IsOverdue)
+                return await ReportAsync(submitted);
         }
     }
 
     /// <summary>
     /// Warns of the <c>ocf doctor</c> errors that a change introduces, and refuses the change if harm is certain.
     /// </summary>
-    public void ReportNewErrors(ClusterConfiguration now, ClusterConfiguration next)
+    public void ReportNewErrors(ClusterConfiguration current, ClusterConfiguration next)
     {
-        var errors = IntroducedError.Between(now, next);
+        var errors = IntroducedError.Between(current, next);
         foreach (var error in errors)
         {
             if (error.IsRefused)
@@ -85,16 +86,17 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         where each.IsManaged && status.Nodes.Any(node => !node.IsInMaintenance && each.RunsOn.Contains(node.Name))
         select each.Id;
 
-    private static bool Manages(ClusterConfiguration each) => each.Fencing.Count > 0 || each.Resources.Count > 0;
+    private static bool HasResourcesOrDevices(ClusterConfiguration configuration) =>
+        configuration.Fencing.Count > 0 || configuration.Resources.Count > 0;
 
     /// <summary>
     /// Refuses the change if Pacemaker runs on the cluster. After the change, its libraries would disconnect Pacemaker
     /// in the middle of whatever it is doing.
     /// </summary>
-    private async Task RefuseBesidePacemakerAsync()
+    private async Task RefuseIfPacemakerRunsAsync()
     {
-        if (!await PacemakerPresence.RunsAsync(cluster.Client, cluster.Stop)) return;
-        var nodes = await PacemakerPresence.WhereAsync(cluster.Client, cluster.Stop);
+        if (!await PacemakerPresence.IsRunningAsync(cluster.Client, cluster.Stop)) return;
+        var nodes = await PacemakerPresence.DescribeNodesAsync(cluster.Client, cluster.Stop);
         terminal.Output.WriteLine(
             $"refused: Pacemaker runs on {nodes}, and only one manager may fence and run resources; "
             + "first stop Pacemaker on all nodes");
@@ -102,39 +104,42 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
     }
 
-    private async Task<Sent> SendAsync(ConfigurationRevision running, byte[] file, ClusterFile next, ulong expected)
+    private async Task<Sent> SendAsync(
+        ConfigurationRevision running, byte[] file, ClusterFile next, ulong expectedRevision)
     {
-        var now = Read(running.File, "the running configuration");
-        if (!Manages(now.Cluster) && Manages(next.Cluster)) await RefuseBesidePacemakerAsync();
-        ReportNewErrors(now.Cluster, next.Cluster);
-        if (terminal.MayAsk && !options.IsDryRun)
-            await ChangePreview.ConfirmAsync(cluster, file, expected, options, terminal);
-        var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
+        var current = Read(running.File, "the running configuration");
+        if (!HasResourcesOrDevices(current.Cluster) && HasResourcesOrDevices(next.Cluster))
+            await RefuseIfPacemakerRunsAsync();
+        ReportNewErrors(current.Cluster, next.Cluster);
+        if (terminal.MayPrompt && !options.IsDryRun)
+            await ChangePreview.ConfirmAsync(cluster, file, expectedRevision, options, terminal);
+        var difference = new ConfigurationDifference(current.Cluster, next.Cluster);
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
         string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
-        var all = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
-        var decided = await cluster.Client.Configuration.ChangeAsync(
-            file, expected, options with { Timeout = cluster.RemainingTime, Command = terminal.Command }, cluster.Stop);
-        return new Sent(file, now, next, difference, active, decided)
+        var runningIds = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
+        var decision = await cluster.Client.Configuration.ChangeAsync(
+            file, expectedRevision, options with { Timeout = cluster.RemainingTime, Command = terminal.Command },
+            cluster.Stop);
+        return new Sent(file, current, next, difference, active, decision)
         {
-            Unmanaged = [.. difference.Outdated.Intersect(all).Except(active)],
+            Unmanaged = [.. difference.Outdated.Intersect(runningIds).Except(active)],
         };
     }
 
     /// <summary>Prints the decision, throws if it is a refusal, and waits until the change is in force.</summary>
     /// <returns>Null after a dry run.</returns>
-    private async Task<AppliedChange?> ReportAsync(Sent sent)
+    private async Task<AppliedChange?> ReportAsync(Sent submitted)
     {
-        var outcome = sent.Decided.Outcome;
-        var revision = sent.Decided.Revision;
+        var outcome = submitted.Decision.Outcome;
+        var revision = submitted.Decision.Revision;
         var isUnchanged = outcome == ChangeOutcome.Unchanged;
         if (isUnchanged) terminal.Output.WriteLine("no difference");
-        else WriteDifference(sent);
-        foreach (var objection in sent.Decided.Objections)
+        else WriteDifference(submitted);
+        foreach (var objection in submitted.Decision.Objections)
             terminal.Output.WriteLine($"{(objection.CanBeForced ? "only with --force" : "refused")}: {objection.Why}");
         if (options.IsDryRun)
         {
-            await ChangePreview.PrintAsync(cluster, sent.File, sent.Decided, options, terminal);
+            await ChangePreview.PrintAsync(cluster, submitted.File, submitted.Decision, options, terminal);
             return null;
         }
 
@@ -146,65 +151,69 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (outcome != ChangeOutcome.Committed && !isUnchanged)
             throw new CommandFailure(
                 outcome == ChangeOutcome.Invalid ? ExitCode.Usage : ExitCode.Unsatisfied, "nothing was changed");
-        var change = new AppliedChange(cluster, revision, sent.Difference);
+        var change = new AppliedChange(cluster, revision, submitted.Difference);
         await change.AwaitInForceAsync();
         if (!isUnchanged) terminal.Output.WriteLine($"change {revision} is in force");
         return change;
     }
 
     /// <summary>Prints the settings that differ, and then what the change does to resources and nodes.</summary>
-    private void WriteDifference(Sent sent)
+    private void WriteDifference(Sent submitted)
     {
-        var now = sent.Now;
-        var next = sent.Next;
-        var lines = sent.Difference.Lines.ToList();
-        var currentKeys = KeyChanges.Describe(now);
+        var current = submitted.Current;
+        var next = submitted.Next;
+        var lines = submitted.Difference.Lines.ToList();
+        var currentKeys = KeyChanges.Describe(current);
         var nextKeys = KeyChanges.Describe(next);
         if (currentKeys != nextKeys) lines.Add($"~ key-file: {currentKeys} -> {nextKeys}");
-        if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
+        if (current.Access != next.Access)
+            lines.Add($"~ access: {Describe(current.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
 
-        Add("reloads while it runs", [.. sent.Active.Except(sent.Stopped)]);
-        var renamed = Renames.Between(now.Cluster.Resources, next.Cluster.Resources);
-        var adopted = now.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !Renames.Restart(each));
-        string[] stopped = [.. sent.Stopped.Except(adopted.Select(each => each.Id))];
+        AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
+        var renamed = Renames.Between(current.Cluster.Resources, next.Cluster.Resources);
+        var renamedWithoutRestart =
+            current.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !Renames.Restart(each));
+        string[] stopped = [.. submitted.Stopped.Except(renamedWithoutRestart.Select(each => each.Id))];
         string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
 
-        Add("is renamed, and restarts with its dependents if its agent knows it by the id",
+        AddSection("is renamed, and restarts with its dependents if its agent knows it by the id",
             [.. renamed.Select(each => $"{each.Key} -> {each.Value}")]);
-        Add("stops while it changes", [.. stopped.Except(deleted)]);
-        Add("stops and is deleted", deleted);
-        var hasOrdering = now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(each => each.Members.Count > 1);
+        AddSection("stops while it changes", [.. stopped.Except(deleted)]);
+        AddSection("stops and is deleted", deleted);
+        var hasOrdering =
+            current.Cluster.Orders.Count > 0 || current.Cluster.Groups.Any(each => each.Members.Count > 1);
         if (stopped.Length > 0 && hasOrdering)
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
-        Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
-        Add("is a systemd unit, which ignores its parameters",
+        AddSection("unmanaged or in maintenance, so left running as before", submitted.Unmanaged);
+        AddSection("is a systemd unit, which ignores its parameters",
         [
-            .. from each in ChangeRules.Redefined(now.Cluster, next.Cluster)
+            .. from each in ChangeRules.Redefined(current.Cluster, next.Cluster)
                where each.Next.Parameters.Count > 0
                    && AgentName.TryParse(each.Next.Agent) is { IsService: true, Provider: "systemd" }
                select each.Next.Id,
         ]);
-        Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
-        Add("to be started with this file before the change", [.. next.Cluster.Names.Except(now.Cluster.Names)]);
+        AddSection("all nodes start again, and clients lose what they hold, for", submitted.Decision.RestartsFor);
+        AddSection(
+            "to be started with this file before the change", [.. next.Cluster.Names.Except(current.Cluster.Names)]);
         foreach (var line in lines) terminal.Output.WriteLine(line);
 
-        void Add(string what, IReadOnlyList<string> names)
+        void AddSection(string label, IReadOnlyList<string> names)
         {
-            if (names.Count > 0) lines.Add($"{what}: {string.Join(", ", names)}");
+            if (names.Count > 0) lines.Add($"{label}: {string.Join(", ", names)}");
         }
     }
 
     /// <summary>A change that was sent to the cluster, with the cluster's decision on it.</summary>
     /// <param name="Active">The outdated resources that were running and managed.</param>
     private sealed record Sent(
-        byte[] File, ClusterFile Now, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
-        ChangeDecided Decided)
+        byte[] File, ClusterFile Current, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
+        ChangeDecided Decision)
     {
         /// <summary>The outdated resources that were running, but are unmanaged or in maintenance.</summary>
         public required string[] Unmanaged { get; init; }
 
         /// <summary>The active resources that have to stop, because they cannot reload their parameters.</summary>
-        public string[] Stopped => [.. Active.Except(Decided.Reloadable)];
+        public string[] Stopped => [.. Active.Except(Decision.Reloadable)];
     }
 }

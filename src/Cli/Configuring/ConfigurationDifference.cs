@@ -6,26 +6,26 @@ namespace Ocf.Cli;
 /// <summary>
 /// Compares the running configuration with a new one: which settings differ, and which resources are affected.
 /// </summary>
-internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterConfiguration next)
+internal sealed class ConfigurationDifference(ClusterConfiguration current, ClusterConfiguration next)
 {
     /// <summary>The settings that differ, a line each, without passwords.</summary>
-    public IReadOnlyList<string> Lines => Compare(SettingList.Of(now).All, SettingList.Of(next).All);
+    public IReadOnlyList<string> Lines => Compare(SettingList.Of(current).All, SettingList.Of(next).All);
 
     /// <summary>
     /// The resources that are deleted or redefined, so that their running instances cannot stay as they are.
     /// </summary>
     public IReadOnlyList<string> Outdated { get; } =
     [
-        .. from each in now.Resources
+        .. from each in current.Resources
            let index = next.FindResource(each.Id, each.Index)
-           where index < 0 || !AreSame(each, next.Resources[index])
+           where index < 0 || !HaveSameDefinition(each, next.Resources[index])
            select each.Id,
     ];
 
     public IReadOnlyList<string> Created { get; } =
-        [.. next.Resources.Where(each => now.FindResource(each.Id, each.Index) < 0).Select(each => each.Id)];
+        [.. next.Resources.Where(each => current.FindResource(each.Id, each.Index) < 0).Select(each => each.Id)];
 
-    private static bool AreSame(Resource one, Resource other) =>
+    private static bool HaveSameDefinition(Resource one, Resource other) =>
         one.Agent == other.Agent && one.Process.User == other.Process.User
         && one.Parameters.Order(ByName).SequenceEqual(other.Parameters.Order(ByName));
 
@@ -36,18 +36,18 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     /// Indexes the settings by path, and merges duplicates. A file may have a constraint several times, such as through
     /// two tags with a common resource.
     /// </summary>
-    private static Dictionary<string, Setting> ByPath(IReadOnlyList<Setting> settings) =>
+    private static Dictionary<string, Setting> IndexByPath(IReadOnlyList<Setting> settings) =>
         settings.GroupBy(setting => setting.Path).ToDictionary(
-            same => same.Key,
-            same => same.First() with
+            duplicates => duplicates.Key,
+            duplicates => duplicates.First() with
             {
-                Value = string.Join(", ", same.Select(setting => setting.Value).Order(StringComparer.Ordinal)),
+                Value = string.Join(", ", duplicates.Select(setting => setting.Value).Order(StringComparer.Ordinal)),
             });
 
-    private static string[] Compare(IReadOnlyList<Setting> now, IReadOnlyList<Setting> next)
+    private static string[] Compare(IReadOnlyList<Setting> current, IReadOnlyList<Setting> next)
     {
-        var before = ByPath(now);
-        var after = ByPath(next);
+        var before = IndexByPath(current);
+        var after = IndexByPath(next);
         var lines = new List<string>();
         foreach (var path in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal))
         {

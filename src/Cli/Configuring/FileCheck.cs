@@ -11,35 +11,37 @@ internal static class FileCheck
 {
     public static int Run(IReadOnlyList<string> paths, Terminal terminal)
     {
-        var bad = 0;
+        var badCount = 0;
         foreach (var path in paths)
         {
             var bytes = InputFiles.ReadBytes(path);
             ForeignFormat.PointToManual(path, bytes, terminal);
-            var size = CheckFile(bytes, path, terminal);
-            if (size is null) bad++;
-            else terminal.Output.WriteLine($"{path}: {terminal.Good("good")}, {size}");
+            var summary = CheckFile(bytes, path, terminal);
+            if (summary is null) badCount++;
+            else terminal.Output.WriteLine($"{path}: {terminal.ColorSuccess("good")}, {summary}");
         }
 
-        terminal.Output.WriteLine($"{paths.Count - bad} good, {bad} bad");
-        return bad == 0 ? ExitCode.Success : ExitCode.Usage;
+        terminal.Output.WriteLine($"{paths.Count - badCount} good, {badCount} bad");
+        return badCount == 0 ? ExitCode.Success : ExitCode.Usage;
     }
 
     /// <summary>
     /// Prints the diagnostics of a file, and returns a short description of its size. Returns null if the file has
     /// errors.
     /// </summary>
-    public static string? SizeOf<T>(ReadResult<T> result, Func<T, string?> size, Terminal terminal)
+    public static string? ReportAndSummarize<T>(ReadResult<T> result, Func<T, string?> summarize, Terminal terminal)
         where T : class
     {
         // Treat an unsatisfiable file as an error: a node would load it, but no change may introduce it.
-        Diagnostic[] found =
+        Diagnostic[] diagnostics =
         [
             .. result.Diagnostics.Select(
                 each => each.Code == Codes.Unsatisfiable ? each with { Severity = Severity.Error } : each),
         ];
-        InputFiles.Show(found, terminal);
-        return result.Value is null || found.Any(each => each.Severity == Severity.Error) ? null : size(result.Value);
+        InputFiles.PrintDiagnostics(diagnostics, terminal);
+        return result.Value is null || diagnostics.Any(each => each.Severity == Severity.Error)
+            ? null
+            : summarize(result.Value);
     }
 
     /// <summary>
@@ -48,11 +50,11 @@ internal static class FileCheck
     /// </summary>
     private static string? CheckFile(byte[] bytes, string path, Terminal terminal)
     {
-        if (!ClusterFileReader.IsMeant(bytes) && TestbedProgram.IfInstalled(terminal) is { } testbed)
+        if (!ClusterFileReader.IsMeant(bytes) && TestbedProgram.GetIfInstalled(terminal) is { } testbed)
             return testbed.CheckScenario(bytes, path, terminal);
         var result = ClusterFileReader.Read(bytes, path);
-        return SizeOf(
-            result, file => FitsLimits(file, bytes, path, terminal) ? Size(file, path, terminal) : null, terminal);
+        return ReportAndSummarize(
+            result, file => FitsLimits(file, bytes, path, terminal) ? Summarize(file, path, terminal) : null, terminal);
     }
 
     /// <summary>
@@ -73,7 +75,7 @@ internal static class FileCheck
     /// Describes the size of the cluster, and warns of unusable keys, secrets, alert agents and fingerprints. These are
     /// only warnings, because the file may be meant for another machine.
     /// </summary>
-    private static string Size(ClusterFile file, string path, Terminal terminal)
+    private static string Summarize(ClusterFile file, string path, Terminal terminal)
     {
         try
         {
@@ -88,7 +90,7 @@ internal static class FileCheck
             terminal.Error.WriteLine($"{path}: warning: no node can start with it here: {fault.Message}");
         }
 
-        var secrets = SecretCheck.Of(file.Cluster, path);
+        var secrets = SecretCheck.Run(file.Cluster, path);
         foreach (var fault in secrets.Unusable.Concat(secrets.Exposed))
             terminal.Error.WriteLine($"{path}: warning: {fault}");
         foreach (var alert in file.Cluster.Alerts.Where(each => each.Options.IsEnabled))
@@ -105,10 +107,10 @@ internal static class FileCheck
                 terminal.Error.WriteLine(
                     $"{path}: warning: {each.Host} leases no ticket while its 'fingerprint' is a placeholder; write "
                     + "the one that 'ocf arbiter status' prints there");
-        return Size(file.Cluster);
+        return Summarize(file.Cluster);
     }
 
-    private static string Size(ClusterConfiguration cluster) =>
-        $"{Words.Count(cluster.AllNodes.Count, "node")}, {Words.Count(cluster.Resources.Count, "resource")}, " +
-        $"{Words.Count(cluster.Fencing.Count, "fencing device")}";
+    private static string Summarize(ClusterConfiguration cluster) =>
+        $"{HumanFormat.Count(cluster.AllNodes.Count, "node")}, {HumanFormat.Count(cluster.Resources.Count, "resource")}, " +
+        $"{HumanFormat.Count(cluster.Fencing.Count, "fencing device")}";
 }

@@ -22,8 +22,8 @@ internal sealed record IntroducedError(string Text, bool IsRefused)
     {
         var errors = ErrorsIn(next).ToList();
         if (errors.Count == 0) return [];
-        var known = ErrorsIn(now).Select(each => (each.Kind, each.Mistake.Problem));
-        var added = errors.ExceptBy(known, each => (each.Kind, each.Mistake.Problem))
+        var existing = ErrorsIn(now).Select(each => (each.Kind, each.Mistake.Problem));
+        var added = errors.ExceptBy(existing, each => (each.Kind, each.Mistake.Problem))
             .Select(each => new IntroducedError(
                 $"{each.Mistake.Problem}; {each.Mistake.ClusterFileRemedy} [{each.Kind}]",
                 IsRefused: each.Kind == AddressOfNode.Check.Kind))
@@ -33,7 +33,8 @@ internal sealed record IntroducedError(string Text, bool IsRefused)
         List<IntroducedError> shown = [.. refusals, .. warnings.Take(MaxWarnings)];
         var more = warnings.Count() - MaxWarnings;
         if (more > 0)
-            shown.Add(new($"the change brings {Words.Count(more, "more error")}; see 'ocf doctor'", IsRefused: false));
+            shown.Add(
+                new($"the change brings {HumanFormat.Count(more, "more error")}; see 'ocf doctor'", IsRefused: false));
         return shown;
     }
 

@@ -22,11 +22,11 @@ internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal
     /// <summary>Sends the request. Throws unless the procedure is done or, for a dry run, would be accepted.</summary>
     public async Task<ChangeDecided> RunAsync(bool isDryRun = false)
     {
-        var decided = await SendAsync(isDryRun);
-        var reasons = decided.Objections.Where(Stands).ToList();
-        return decided.Outcome switch
+        var decision = await SendAsync(isDryRun);
+        var reasons = decision.Objections.Where(IsBlocking).ToList();
+        return decision.Outcome switch
         {
-            ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable => decided,
+            ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable => decision,
             ChangeOutcome.Unknown => throw new CommandFailure(
                 cluster.IsOverdue ? ExitCode.Timeout : ExitCode.Indeterminate,
                 $"{goal.Command} is not finished: {string.Join("; ", reasons.Select(each => each.Why))}"),
@@ -36,9 +36,9 @@ internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal
     }
 
     /// <summary>Returns whether the objection blocks the procedure, given the use of <c>--force</c>.</summary>
-    public bool Stands(Objection objection) => !objection.CanBeForced || !isForced;
+    public bool IsBlocking(Objection objection) => !objection.CanBeForced || !isForced;
 
     private Task<ChangeDecided> SendAsync(bool isDryRun) =>
-        cluster.Client.Configuration.RunAsync(
+        cluster.Client.Configuration.RunProcedureAsync(
             new RunProcedure(goal, cluster.RemainingTime, isForced, isDryRun), cluster.Stop);
 }

@@ -12,16 +12,17 @@ internal static class RevisionHeader
     private const string Prefix = "# ocf-revision:";
 
     public static string Add(ulong revision, byte[] file) =>
-        $"{Prefix} {revision}\n{Encoding.UTF8.GetString(Remove(file).File).TrimStart('\uFEFF')}";
+        $"{Prefix} {revision}\n{Encoding.UTF8.GetString(ExtractHeader(file).File).TrimStart('\uFEFF')}";
 
     /// <summary>
     /// Separates the revision from the rest of the file. The header is recognised on any line, because an editor may
     /// have put other lines above it.
     /// </summary>
-    public static (ulong? Revision, byte[] File) Split(byte[] file, string name) => Remove(file) switch
+    public static (ulong? Revision, byte[] File) Split(byte[] file, string name) => ExtractHeader(file) switch
     {
         (null, _) => (null, file),
-        var (word, rest) when ulong.TryParse(word, CultureInfo.InvariantCulture, out var number) => (number, rest),
+        var (revisionText, rest) when ulong.TryParse(revisionText, CultureInfo.InvariantCulture, out var number) =>
+            (number, rest),
         _ => throw new CommandFailure(
             ExitCode.Usage, $"{name}: '{Prefix}' needs the number that 'ocf config show' has printed there"),
     };
@@ -30,7 +31,7 @@ internal static class RevisionHeader
     /// Returns the text after the header's prefix, and the file without the header line. The text is null if the file
     /// has no header.
     /// </summary>
-    private static (string? Word, byte[] File) Remove(byte[] file)
+    private static (string? Word, byte[] File) ExtractHeader(byte[] file)
     {
         var prefix = Encoding.ASCII.GetBytes(Prefix);
         var start = file.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;

@@ -11,22 +11,22 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class RunningCluster(string? socket, TimeSpan timeout, CancellationToken stop)
 {
-    private long _began = Stopwatch.GetTimestamp();
+    private long _startTimestamp = Stopwatch.GetTimestamp();
 
-    public Cluster Client => field ??= new Cluster(LocalNode.PathOf(socket));
+    public Cluster Client => field ??= new Cluster(LocalNode.ResolveSocketPath(socket));
 
     public CancellationToken Stop => stop;
 
-    public bool IsOverdue => Stopwatch.GetElapsedTime(_began) >= timeout;
+    public bool IsOverdue => Stopwatch.GetElapsedTime(_startTimestamp) >= timeout;
 
     /// <summary>
     /// The remaining time of the timeout, but at least one second, so that one more answer can arrive.
     /// </summary>
     public TimeSpan RemainingTime =>
-        new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
+        new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_startTimestamp)).Ticks));
 
     /// <summary>Restarts the timeout, so that the time a user spent at a prompt does not count.</summary>
-    public void RestartTimeout() => _began = Stopwatch.GetTimestamp();
+    public void RestartTimeout() => _startTimestamp = Stopwatch.GetTimestamp();
 
     /// <summary>Returns the cluster file that the local node runs, with its revision.</summary>
     public Task<ConfigurationRevision> ReadAsync() => CallAsync(ReadAsync);
@@ -73,7 +73,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     {
         try
         {
-            using var node = await ControlClient.ConnectAsync(LocalNode.PathOf(socket), limit);
+            using var node = await ControlClient.ConnectAsync(LocalNode.ResolveSocketPath(socket), limit);
             return node is null ? null : (await node.AskAsync(new("configuration"), limit)).Configuration;
         }
         catch (Exception fault) when (fault is IOException or JsonException)

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf database</c>: restarts, restores and upgrades a database that runs under Ocf's own agent.</summary>
 internal static partial class DatabaseCommand
 {
-    private static readonly string[] PlaceKeys = ["bindir", "pgdata", "config", "waldir"];
+    private static readonly string[] PathKeys = ["bindir", "pgdata", "config", "waldir"];
 
     public static Command Create(Terminal terminal)
     {
@@ -19,57 +19,59 @@ internal static partial class DatabaseCommand
             Description = "Such as '2027-01-03 14:05:00+01', latest, lsn:0/5A01C28, xid:7311 or name:RESTORE-POINT",
         };
         var version = new Argument<string>("VERSION") { Description = "The new major version" };
-        var places = new Argument<string[]>("NAME=PATH")
+        var paths = new Argument<string[]>("NAME=PATH")
         {
             Description = "Its bindir, pgdata, config or waldir, where the present ones are set or unusual",
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var next = NodeArgument("The primary afterwards (default: the standby with the least lag)");
-        var worker = NodeArgument("The node that restores, and is the primary afterwards (default: the primary's)");
+        var nextPrimary = NodeArgument("The primary afterwards (default: the standby with the least lag)");
+        var restoringNode =
+            NodeArgument("The node that restores, and is the primary afterwards (default: the primary's)");
         return new Command("database", "Restart, restore and upgrade a PostgreSQL database")
         {
-            Procedure(
-                "restart", "Restart the standbys one by one, and then switch over", [next], terminal,
-                parsed => (new(DatabaseTask.Restart), parsed.GetValue(next))),
-            Procedure(
-                "restore", "Go back to a point in time, from a backup and the archive", [time, worker], terminal,
-                parsed => (RestoreTo(parsed.GetRequiredValue(time)), parsed.GetValue(worker))),
-            Procedure(
+            CreateProcedureCommand(
+                "restart", "Restart the standbys one by one, and then switch over", [nextPrimary], terminal,
+                parsed => (new(DatabaseTask.Restart), parsed.GetValue(nextPrimary))),
+            CreateProcedureCommand(
+                "restore", "Go back to a point in time, from a backup and the archive", [time, restoringNode], terminal,
+                parsed => (ParseRestoreGoal(parsed.GetRequiredValue(time)), parsed.GetValue(restoringNode))),
+            CreateProcedureCommand(
                 "undo-restore", "Go back to the data from before the last restore", arguments: [], terminal,
                 _ => (DatabaseGoal.RestoreTo(RestoreTarget.SetAside), null)),
-            Procedure(
-                "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, places],
+            CreateProcedureCommand(
+                "upgrade", "Go to a new major version with pg_upgrade, and keep the old data", [version, paths],
                 terminal,
-                parsed => (UpgradeTo(parsed.GetRequiredValue(version), parsed.GetValue(places) ?? []), null)),
-            Procedure(
+                parsed => (ParseUpgradeGoal(parsed.GetRequiredValue(version), parsed.GetValue(paths) ?? []), null)),
+            CreateProcedureCommand(
                 "undo-upgrade",
                 "Go back to the version and the data from before the last upgrade",
                 arguments: [],
                 terminal,
                 _ => (new(DatabaseTask.Undo), null)),
-            Procedure("cancel", "End the procedure that is under way", arguments: [], terminal, _ => (null, null)),
+            CreateProcedureCommand(
+                "cancel", "End the procedure that is under way", arguments: [], terminal, _ => (null, null)),
         };
     }
 
-    internal static DatabaseGoal RestoreTo(string text) => text.Split(':', 2) switch
+    internal static DatabaseGoal ParseRestoreGoal(string text) => text.Split(':', 2) switch
     {
-        ["lsn", var lsn] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Lsn, LsnOf(lsn))),
-        ["xid", var id] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Transaction, TransactionOf(id))),
+        ["lsn", var lsn] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Lsn, ParseLsn(lsn))),
+        ["xid", var id] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Transaction, ParseTransactionId(id))),
         ["name", var name] => Encoding.UTF8.GetByteCount(name) is > 0 and <= RestoreTarget.MaxNameBytes
             ? DatabaseGoal.RestoreTo(new(RestoreTargetKind.RestorePoint, Name: name))
             : throw new CommandFailure(
                 ExitCode.Usage, $"the name of a restore point has 1 to {RestoreTarget.MaxNameBytes} bytes"),
-        _ => new(DatabaseTask.Restore, TimeOf(text)),
+        _ => new(DatabaseTask.Restore, ParseTime(text)),
     };
 
     /// <summary>
     /// Parses a restore time into microseconds since 1970. A time without a zone is refused, because the clocks of the
     /// operator, the node and the server may differ.
     /// </summary>
-    internal static long TimeOf(string text)
+    internal static long ParseTime(string text)
     {
         if (text == "latest") return DatabaseGoal.Latest;
-        var parts = Timestamp().Match(text).Groups;
+        var parts = TimestampPattern().Match(text).Groups;
         var zone = parts["hours"].Success ? $"{parts["hours"]}:{parts["minutes"].Value.PadLeft(2, '0')}" : "Z";
         if (parts["clock"].Success
             && DateTimeOffset.TryParse(parts["clock"].Value + zone, CultureInfo.InvariantCulture, out var time)
@@ -82,31 +84,31 @@ internal static partial class DatabaseCommand
     }
 
     /// <summary>Parses a PostgreSQL log sequence number: its two 32-bit halves in hex, separated by a slash.</summary>
-    private static ulong LsnOf(string text) => text.Split('/') is [var high, var low]
+    private static ulong ParseLsn(string text) => text.Split('/') is [var high, var low]
         && uint.TryParse(high, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var upper)
         && uint.TryParse(low, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var lower)
             ? (ulong)upper << 32 | lower
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no LSN; write one such as lsn:0/5A01C28");
 
-    private static ulong TransactionOf(string text) =>
+    private static ulong ParseTransactionId(string text) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             ? id
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no transaction id; write one such as xid:7311");
 
-    private static DatabaseGoal UpgradeTo(string text, string[] words)
+    private static DatabaseGoal ParseUpgradeGoal(string text, string[] words)
     {
         if (!int.TryParse(text, CultureInfo.InvariantCulture, out var version)
             || version is < 1 or > ServerPlace.MaxVersion)
             throw new CommandFailure(ExitCode.Usage, $"'{text}' is no major version; write one such as 18");
-        var given = new Dictionary<string, string>();
+        var pathsByKey = new Dictionary<string, string>();
         foreach (var word in words)
             // The limit is in UTF-8 bytes, so the length is checked against a quarter of it.
-            if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PlaceKeys.Contains(key)
-                || path.Length > ServerPlace.MaxPath / 4 || !given.TryAdd(key, path))
+            if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PathKeys.Contains(key)
+                || path.Length > ServerPlace.MaxPath / 4 || !pathsByKey.TryAdd(key, path))
                 throw new CommandFailure(
                     ExitCode.Usage,
-                    $"'{word}': give each of {string.Join(", ", PlaceKeys)} once, with an absolute path");
-        return new(DatabaseTask.Upgrade, Place: ServerPlace.Of(version, given.GetValueOrDefault));
+                    $"'{word}': give each of {string.Join(", ", PathKeys)} once, with an absolute path");
+        return new(DatabaseTask.Upgrade, Place: ServerPlace.Of(version, pathsByKey.GetValueOrDefault));
     }
 
     private static Argument<string?> NodeArgument(string description)
@@ -116,9 +118,9 @@ internal static partial class DatabaseCommand
         return node;
     }
 
-    private static Command Procedure(
+    private static Command CreateProcedureCommand(
         string name, string description, Argument[] arguments, Terminal terminal,
-        Func<ParseResult, (DatabaseGoal? Goal, string? Node)> read)
+        Func<ParseResult, (DatabaseGoal? Goal, string? Node)> parseGoal)
     {
         var database = new Argument<string?>("DATABASE") { Description = "The id of its resource" };
         database.CompleteResources();
@@ -130,12 +132,12 @@ internal static partial class DatabaseCommand
         if (name != "cancel") command.Add(noWait);
         command.SetAction((parsed, stop) =>
         {
-            var (goal, node) = read(parsed);
+            var (goal, node) = parseGoal(parsed);
             var watch = parsed.GetValue(noWait) ? CommandWatch.Detached : CommandWatch.Waiting;
             var order = new DatabaseOrder(Id: 0, parsed.GetValue(database) ?? "", goal, node ?? "", Watch: watch);
             var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop)
             {
-                Waits = watch == CommandWatch.Waiting,
+                WaitsForCompletion = watch == CommandWatch.Waiting,
             };
             return ClientCommand.RunAsync(() => client.RunAsync(order, parsed.GetValue(dryRun)), stop);
         });
@@ -145,5 +147,5 @@ internal static partial class DatabaseCommand
     /// <summary>Matches a date, a time with optional seconds, and a zone: Z, UTC, or an offset like +01:00.</summary>
     [GeneratedRegex(@"^(?<clock>\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?)"
         + @" ?(Z|UTC|(?<hours>[+-]\d\d)(:?(?<minutes>\d\d))?)\z")]
-    private static partial Regex Timestamp();
+    private static partial Regex TimestampPattern();
 }

@@ -35,7 +35,7 @@ internal static class ArmingCommands
     {
         while (true)
         {
-            var nodes = Lagging(await cluster.StatusWithFactsAsync(), disarms);
+            var nodes = ListLaggingNodes(await cluster.StatusWithFactsAsync(), disarms);
             if (nodes == "") return;
             if (cluster.IsOverdue)
                 throw new CommandFailure(
@@ -50,7 +50,7 @@ internal static class ArmingCommands
     /// Lists the members that do not report the new state yet, and the other nodes that may be running. Returns an
     /// empty string if there are none.
     /// </summary>
-    private static string Lagging(ClusterStatus status, bool disarms) => string.Join(
+    private static string ListLaggingNodes(ClusterStatus status, bool disarms) => string.Join(
         ", ",
         from node in status.Nodes
         where node.IsMember

@@ -17,9 +17,10 @@ internal static class ConfirmCommand
             async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetRequiredValue(node);
-                var incarnation = await cluster.Fencing.IncarnationOfAsync(target, isOff: true, stop);
-                if (await cluster.GetMembershipAsync(stop) is { IsQuorate: false } here)
-                    terminal.Error.WriteLine($"warning: {await RiskAsync(cluster, here.Node, target, stop)}");
+                var incarnation = await cluster.Fencing.GetIncarnationAsync(target, isOff: true, stop);
+                if (await cluster.GetMembershipAsync(stop) is { IsQuorate: false } membership)
+                    terminal.Error
+                        .WriteLine($"warning: {await DescribeRiskAsync(cluster, membership.Node, target, stop)}");
                 if (parsed.GetValue(dryRun))
                 {
                     terminal.Output.WriteLine($"{target}: would count as off, unless it is a member");
@@ -27,7 +28,7 @@ internal static class ConfirmCommand
                     return;
                 }
 
-                await cluster.Fencing.ConfirmOffAsync(target, incarnation, LocalNode.Operator(), stop);
+                await cluster.Fencing.ConfirmOffAsync(target, incarnation, LocalNode.DescribeOperator(), stop);
                 terminal.Output.WriteLine($"{target}: counts as off, by your word");
             }).With(dryRun);
     }
@@ -35,15 +36,16 @@ internal static class ConfirmCommand
     private static async Task PreviewAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
         var status = await LocalNode.StatusAsync(socket, stop);
-        var what = $"confirm {target}";
-        if (status.HasMember(status.Spell(target))) terminal.DryRun.Refusals.Add($"{target} is a member");
+        var label = $"confirm {target}";
+        if (status.HasMember(status.NormalizeNodeName(target))) terminal.DryRun.Refusals.Add($"{target} is a member");
         else if (status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false })
             Previews.Print(
-                what, await new Previews(what, socket, terminal, stop).GetAsync(new PreviewLoss(target)), terminal);
+                label, await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target)), terminal);
     }
 
     /// <summary>Returns the warning for a confirmation that is given on a node without quorum.</summary>
-    private static async Task<string> RiskAsync(Cluster cluster, string self, string target, CancellationToken stop)
+    private static async Task<string> DescribeRiskAsync(
+        Cluster cluster, string self, string target, CancellationToken stop)
     {
         var running = await cluster.Configuration.GetAsync(stop);
         var file = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value;

@@ -19,7 +19,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         Arity = ArgumentArity.ZeroOrMore,
     };
 
-    private readonly Option<string?> _folder = new("--fence-agents")
+    private readonly Option<string?> _agentFolder = new("--fence-agents")
     {
         Description = "Where fence agents are",
         HelpName = "DIR",
@@ -29,29 +29,30 @@ internal sealed class DeviceEditCommands(Terminal terminal)
     {
         var id = new Argument<string>("ID") { Description = "The name of the new device" };
         var agent = new Argument<string>("AGENT") { Description = "A fence agent, such as fence_ipmilan" };
-        var command = Checked("add", "Add a fence device (STONITH)", [id, agent], (parsed, words) =>
-            new AddDevice(parsed.GetRequiredValue(id), parsed.GetRequiredValue(agent), words));
+        var command = CreateValidatingCommand("add", "Add a fence device (STONITH)", [id, agent], (parsed, settings) =>
+            new AddDevice(parsed.GetRequiredValue(id), parsed.GetRequiredValue(agent), settings));
         command.Aliases.Add("create");
         return command.With(new MayExistOption());
     }
 
     public Command Update()
     {
-        var id = Known();
-        return Checked("update", "Change a fence device; an empty value resets a setting", [id], (parsed, words) =>
-            new UpdateDevice(parsed.GetRequiredValue(id), words));
+        var id = ExistingDeviceArgument();
+        return CreateValidatingCommand(
+            "update", "Change a fence device; an empty value resets a setting", [id], (parsed, settings) =>
+            new UpdateDevice(parsed.GetRequiredValue(id), settings));
     }
 
     public Command Delete()
     {
-        var id = Known();
+        var id = ExistingDeviceArgument();
         var command = EditCommand.Create("delete", "Remove a fence device", [id], terminal, parsed =>
             new((new DeleteDevice(parsed.GetRequiredValue(id)), null)));
         command.Aliases.Add("remove");
         return command;
     }
 
-    private static Argument<string> Known()
+    private static Argument<string> ExistingDeviceArgument()
     {
         var id = new Argument<string>("DEVICE") { Description = "Its id" };
         id.CompleteDevices();
@@ -62,13 +63,14 @@ internal sealed class DeviceEditCommands(Terminal terminal)
     /// Creates an edit command that first validates the device's settings with its agent. Otherwise a mistake would
     /// show only when a node has to be fenced.
     /// </summary>
-    private Command Checked(
-        string name, string description, Argument<string>[] leading, Func<ParseResult, string[], FileEdit> create) =>
-        EditCommand.Create(name, description, [.. leading, _settings], terminal, async parsed =>
+    private Command CreateValidatingCommand(
+        string name, string description, Argument<string>[] leadingArguments,
+        Func<ParseResult, string[], FileEdit> createEdit) =>
+        EditCommand.Create(name, description, [.. leadingArguments, _settings], terminal, async parsed =>
         {
-            var id = parsed.GetRequiredValue(leading[0]);
-            var words = parsed.GetValue(_settings) ?? [];
-            var edit = create(parsed, words);
+            var id = parsed.GetRequiredValue(leadingArguments[0]);
+            var settings = parsed.GetValue(_settings) ?? [];
+            var edit = createEdit(parsed, settings);
 
             // Apply the edit to a copy of the running file, to get the device as it would be configured.
             var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop: default);
@@ -78,27 +80,27 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             var device = cluster.Fencing.First(each => each.Id == id);
             var settingFaults = read.Diagnostics.Where(each => each.Code == Codes.DeviceSetting)
                 .Select(each => each.Message).Where(message => message.Contains($"'{id}'"));
-            var agentFaults = await AskAgentAsync(cluster, device, parsed.GetValue(_folder));
+            var agentFaults = await FindAgentProblemsAsync(cluster, device, parsed.GetValue(_agentFolder));
             var faults = settingFaults.Concat(agentFaults).ToList();
             if (faults.Count > 0 && !parsed.GetValue<bool>("--force"))
                 throw new CommandFailure(
                     ExitCode.Usage, $"{string.Join("\nocf: ", faults)}\nocf: nothing was changed; --force overrides");
             foreach (var fault in faults) terminal.Error.WriteLine($"warning: {fault}");
             return (edit, null);
-        }).With(_folder);
+        }).With(_agentFolder);
 
     /// <summary>Returns why the device is unusable here, or a message for each parameter its agent lacks.</summary>
-    private static async Task<IEnumerable<string>> AskAgentAsync(
+    private static async Task<IEnumerable<string>> FindAgentProblemsAsync(
         ClusterConfiguration cluster, FencingDevice device, string? folder)
     {
         using var bench = new FenceBench(cluster, folder);
         if (bench.WhyNotUsable(device) is { } why) return [why];
         if (device.IsWatchdog || device.Targets.IsEmpty) return [];
-        var known = (await bench.DescribeAsync(device)).Parameters;
+        var agentParameters = (await bench.DescribeAsync(device)).Parameters;
         return from each in new FenceParameters(device).ForAgent
-               let given = ParameterName.ForAgent(each.Key)
-               where known.Count > 0 && !known.Any(name => FenceParameters.IsSame(name, given))
-               let near = Spelling.Nearest(given, known) is { } name ? $"; did you mean '{name}'?" : ""
-               select $"{device.Agent} has no parameter '{given}'{near}";
+               let parameter = ParameterName.ForAgent(each.Key)
+               where agentParameters.Count > 0 && !agentParameters.Any(name => FenceParameters.IsSame(name, parameter))
+               let hint = Spelling.Nearest(parameter, agentParameters) is { } name ? $"; did you mean '{name}'?" : ""
+               select $"{device.Agent} has no parameter '{parameter}'{hint}";
     }
 }

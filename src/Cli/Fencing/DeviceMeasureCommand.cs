@@ -13,7 +13,7 @@ internal static class DeviceMeasureCommand
         var device = new Argument<string>("DEVICE") { Description = "Its id" };
         device.CompleteDevices();
         var times = NumberOption.Create("--times", "N", "How often the node is switched off and on", DefaultTimes);
-        var to = new Option<string?>("--to")
+        var outputFile = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --device-times FILE'",
             HelpName = "FILE",
@@ -21,26 +21,26 @@ internal static class DeviceMeasureCommand
         var options = new DeviceOptions();
         var command = new Command("measure", "Switch a node off and on again and again, and time the device")
         {
-            device, times, to,
+            device, times, outputFile,
         };
         command.SetAction(async parsed =>
         {
             var id = parsed.GetRequiredValue(device);
-            var path = parsed.GetValue(to);
+            var path = parsed.GetValue(outputFile);
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new DeviceModels();
-            using var site = await options.OpenAsync(parsed, terminal);
-            var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), TextWriter.Null);
+            using var context = await options.OpenAsync(parsed, terminal);
+            var cycle = await PowerCycle.PrepareAsync(context, id, options.Node(parsed), TextWriter.Null);
             using var signals = new HeldSignals(terminal, "switching the node on first");
             // A failure of the first cycle ends the command. Later failures are only printed.
-            if (await cycle.RunAsync(signals.First) is { } problem)
+            if (await cycle.RunAsync(signals.FirstInterrupt) is { } problem)
                 throw new CommandFailure(ExitCode.Unsatisfied, problem);
-            var cycles = cycle.SwitchesOn ? parsed.GetValue(times) : 1;
-            for (var i = 1; i < cycles && !signals.First.IsCancellationRequested; i++)
-                if (await cycle.RunAsync(signals.First) is { } later)
-                    terminal.Error.WriteLine($"ocf: {later}");
-            models.Set(site.Devices(id)[0].Agent, Report(cycle, terminal));
+            var cycles = cycle.CanSwitchOn ? parsed.GetValue(times) : 1;
+            for (var i = 1; i < cycles && !signals.FirstInterrupt.IsCancellationRequested; i++)
+                if (await cycle.RunAsync(signals.FirstInterrupt) is { } laterProblem)
+                    terminal.Error.WriteLine($"ocf: {laterProblem}");
+            models.Set(context.SelectDevices(id)[0].Agent, PrintTimesAndBuildModel(cycle, terminal));
             if (path is not null) TextFile.Save(path, writer => writer.Write(DeviceModelsWriter.Write(models)));
-            return signals.First.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
+            return signals.FirstInterrupt.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
         });
         return command.With(options.All);
     }
@@ -51,14 +51,14 @@ internal static class DeviceMeasureCommand
     {
         if (path is null) return DeviceModels.Measured;
         var read = DeviceModels.Read(ClusterText.Read(path, terminal, isCluster: false), path);
-        InputFiles.Show(read.Diagnostics, terminal);
+        InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
     }
 
-    private static DeviceModel Report(PowerCycle cycle, Terminal terminal)
+    private static DeviceModel PrintTimesAndBuildModel(PowerCycle cycle, Terminal terminal)
     {
-        var off = cycle.Off;
-        var status = cycle.Status;
+        var off = cycle.OffTimes;
+        var status = cycle.StatusTimes;
         ActionTimes.WriteTable(status.Count == 0 ? [off] : [off, status], terminal.Output, withReasons: false);
         return new DeviceModel(off.Distribution)
         {

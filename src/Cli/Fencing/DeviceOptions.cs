@@ -14,7 +14,7 @@ internal sealed class DeviceOptions
         HelpName = "FILE",
     };
 
-    private readonly Option<string?> _folder = new("--fence-agents")
+    private readonly Option<string?> _agentFolder = new("--fence-agents")
     {
         Description = "Where fence agents are",
         HelpName = "DIR",
@@ -23,7 +23,7 @@ internal sealed class DeviceOptions
     private readonly Option<string?> _socket = LocalNode.SocketOption();
     private readonly Option<int> _timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
 
-    public Option[] All => [_node, _file, _folder, _socket, _timeout];
+    public Option[] All => [_node, _file, _agentFolder, _socket, _timeout];
 
     public string? Node(ParseResult parsed) => parsed.GetValue(_node);
 
@@ -37,12 +37,13 @@ internal sealed class DeviceOptions
     public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)
-            return Site(ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), runs: null);
+            return CreateSite(
+                ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), runningCluster: null);
         var running = new RunningCluster(Socket(parsed), Timeout(parsed), CancellationToken.None);
         var file = (await running.ReadAsync()).File;
-        return Site(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
+        return CreateSite(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
 
-        DeviceSite Site(ClusterConfiguration cluster, RunningCluster? runs) =>
-            new(cluster, new(cluster, parsed.GetValue(_folder)), runs, Socket(parsed), Timeout(parsed));
+        DeviceSite CreateSite(ClusterConfiguration cluster, RunningCluster? runningCluster) =>
+            new(cluster, new(cluster, parsed.GetValue(_agentFolder)), runningCluster, Socket(parsed), Timeout(parsed));
     }
 }

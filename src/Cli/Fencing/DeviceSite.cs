@@ -20,7 +20,7 @@ internal sealed record DeviceSite(
 
     /// <summary>Returns the device with this id, and fails the command if there is none.</summary>
     /// <param name="id">Null for all devices.</param>
-    public IReadOnlyList<FencingDevice> Devices(string? id)
+    public IReadOnlyList<FencingDevice> SelectDevices(string? id)
     {
         FencingDevice[] devices = [.. Cluster.Fencing.Where(device => id is null || device.Id == id)];
         if (devices.Length > 0) return devices;
@@ -28,6 +28,6 @@ internal sealed record DeviceSite(
             ExitCode.Unsatisfied,
             Cluster.Fencing.Count == 0
                 ? "the cluster has no fence device to ask"
-                : $"there is no fence device '{id}', only {string.Join(", ", Cluster.Fencing.Select(one => one.Id))}");
+                : $"there is no fence device '{id}', only {string.Join(", ", Cluster.Fencing.Select(device => device.Id))}");
     }
 }

@@ -43,52 +43,55 @@ internal static class DeviceTestCommand
             if (options.HasFile(parsed))
                 throw new CommandFailure(ExitCode.Usage, "'--mode status' asks a running node; use '--mode dry'");
             using var timeout = new CancellationTokenSource(options.Timeout(parsed));
-            await AskNodeAsync(new Cluster(LocalNode.PathOf(options.Socket(parsed))), id, terminal, timeout.Token);
+            await TestThroughNodeAsync(
+                new Cluster(LocalNode.ResolveSocketPath(options.Socket(parsed))), id, terminal, timeout.Token);
             return;
         }
 
-        using var site = await options.OpenAsync(parsed, terminal);
+        using var context = await options.OpenAsync(parsed, terminal);
         if (mode == "real")
         {
-            var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), terminal.Output);
+            var cycle = await PowerCycle.PrepareAsync(context, id, options.Node(parsed), terminal.Output);
             using var signals = new HeldSignals(terminal, "switching the node on first");
-            if (await cycle.RunAsync(signals.First) is { } problem)
+            if (await cycle.RunAsync(signals.FirstInterrupt) is { } problem)
                 throw new CommandFailure(ExitCode.Unsatisfied, problem);
             return;
         }
 
-        var questions = new DeviceQuestions(site, terminal.Output);
-        var failed = 0;
-        foreach (var device in site.Devices(id))
+        var tests = new ReadOnlyDeviceTests(context, terminal.Output);
+        var failedCount = 0;
+        foreach (var device in context.SelectDevices(id))
         {
-            var hasPassed = mode == "reach" ? await questions.ReachAsync(device) : await questions.DryAsync(device);
-            if (!hasPassed) failed++;
+            var hasPassed = mode == "reach" ? await tests.TestConnectionAsync(device) : await tests.DryRunAsync(device);
+            if (!hasPassed) failedCount++;
         }
 
-        Conclude(failed);
+        ThrowIfAnyFailed(failedCount);
     }
 
     /// <summary>Implements <c>--mode status</c>, in which the running node queries the devices.</summary>
-    private static async Task AskNodeAsync(Cluster cluster, string? id, Terminal terminal, CancellationToken stop)
+    private static async Task TestThroughNodeAsync(
+        Cluster cluster, string? id, Terminal terminal, CancellationToken stop)
     {
-        var failed = 0;
+        var failedCount = 0;
         await foreach (var test in cluster.Fencing.TestPlugsAsync(id, stop))
         {
             // A result without a device means that no device could be queried.
             if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
             // A node of an earlier release queries only the plug of one target, and does not fill in the list.
-            var asked = test.Asked is [] ? test.Target : string.Join(", ", test.Asked.Order(StringComparer.Ordinal));
-            var about = asked == "" ? "" : $" (asked for {asked})";
-            terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{about}");
-            if (test.Problem != "") failed++;
+            var plugs = test.Asked is [] ? test.Target : string.Join(", ", test.Asked.Order(StringComparer.Ordinal));
+            var plugNote = plugs == "" ? "" : $" (asked for {plugs})";
+            terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{plugNote}");
+            if (test.Problem != "") failedCount++;
         }
 
-        Conclude(failed);
+        ThrowIfAnyFailed(failedCount);
     }
 
-    private static void Conclude(int failed)
+    private static void ThrowIfAnyFailed(int failedCount)
     {
-        if (failed > 0)
-            throw new CommandFailure(ExitCode.Unsatisfied, $"{Words.Count(failed, "device")} cannot be used");
+        if (failedCount > 0)
+            throw new CommandFailure(
+                ExitCode.Unsatisfied, $"{HumanFormat.Count(failedCount, "device")} cannot be used");
     }
 }

@@ -23,7 +23,7 @@ internal static class FenceCommand
                     ?? throw new CommandFailure(ExitCode.Usage, "name the node to fence, or a command");
                 if (parsed.GetValue(dryRun))
                 {
-                    await FenceTrial.ReportAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
+                    await FenceDryRun.ReportAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
                     return;
                 }
 
@@ -34,18 +34,18 @@ internal static class FenceCommand
             {
                 if (parsed.GetValue(node) is not { } target || parsed.GetValue(dryRun)) return Task.CompletedTask;
                 var previews = new Previews($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop);
-                return previews.GuardAsync(new PreviewLoss(target));
+                return previews.ConfirmIfHarmfulAsync(new PreviewLoss(target));
             });
         command.Add(dryRun);
         command.Add(ConfirmCommand.Create(terminal));
-        command.Add(History(terminal));
+        command.Add(CreateHistoryCommand(terminal));
         command.Add(ArmingCommands.Disarm(terminal));
         command.Add(ArmingCommands.Arm(terminal));
         command.Add(StorageCommand.Create(terminal));
         var edits = new DeviceEditCommands(terminal);
         command.Add(new Command("device", "Configure, show and test the fence devices")
         {
-            List(terminal), DeviceTestCommand.Create(terminal), DeviceMeasureCommand.Create(terminal),
+            CreateListCommand(terminal), DeviceTestCommand.Create(terminal), DeviceMeasureCommand.Create(terminal),
             edits.Add(), edits.Update(), edits.Delete(),
         });
         return command;
@@ -56,10 +56,11 @@ internal static class FenceCommand
     /// </summary>
     private static async Task FenceAsync(Cluster cluster, string target, TimeSpan timeout, CancellationToken stop)
     {
-        var limited = timeout < FenceNode.MaxPatience ? timeout : FenceNode.MaxPatience;
+        var cappedTimeout = timeout < FenceNode.MaxPatience ? timeout : FenceNode.MaxPatience;
         try
         {
-            await new ClusterFencing(cluster) { Patience = limited }.FenceAsync(target, LocalNode.Operator(), stop);
+            await new ClusterFencing(cluster) { Patience = cappedTimeout }
+                .FenceAsync(target, LocalNode.DescribeOperator(), stop);
         }
         catch (OperationCanceledException)
         {
@@ -69,7 +70,7 @@ internal static class FenceCommand
         }
     }
 
-    private static Command History(Terminal terminal) => ClientCommand.Create(
+    private static Command CreateHistoryCommand(Terminal terminal) => ClientCommand.Create(
         "history", "Print which nodes were fenced, when, by whom and why", arguments: [],
         async (_, cluster, stop) =>
         {
@@ -85,7 +86,7 @@ internal static class FenceCommand
                 FenceHistoryLine.Write(entry.Value, terminal);
         });
 
-    private static Command List(Terminal terminal)
+    private static Command CreateListCommand(Terminal terminal)
     {
         var socket = LocalNode.SocketOption();
         var node = new Argument<string?>("NODE")
@@ -101,8 +102,8 @@ internal static class FenceCommand
             if (status.IsOfEarlierRelease) throw new CommandFailure(ExitCode.Unsatisfied, status.Warnings.First());
             var target = parsed.GetValue(node);
             foreach (var device in status.Details.Devices)
-                if (target is null || device.Targets.Contains(status.Spell(target)))
-                    terminal.Output.WriteLine(StatusText.Of(device));
+                if (target is null || device.Targets.Contains(status.NormalizeNodeName(target)))
+                    terminal.Output.WriteLine(StatusText.Format(device));
             return ExitCode.Success;
         });
         return command;

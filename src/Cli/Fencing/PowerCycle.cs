@@ -12,58 +12,59 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class PowerCycle
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly DeviceSite _site;
+    private readonly DeviceSite _context;
     private readonly FencingDevice _device;
     private readonly FencingLevel _level;
     private readonly string _node;
     private readonly TextWriter _output;
 
     // Each device's answer to the last 'off' request, by device id.
-    private readonly Dictionary<string, FenceRun> _cuts = [];
+    private readonly Dictionary<string, FenceRun> _offResults = [];
 
-    private PowerCycle(DeviceSite site, FencingDevice device, FencingLevel level, TextWriter output)
+    private PowerCycle(DeviceSite context, FencingDevice device, FencingLevel level, TextWriter output)
     {
-        _site = site;
+        _context = context;
         _device = device;
         _level = level;
         _output = output;
-        _node = site.Cluster.NameOf(level.Target);
+        _node = context.Cluster.NameOf(level.Target);
     }
 
-    public ActionTimes Off { get; } = new("off");
+    public ActionTimes OffTimes { get; } = new("off");
 
-    public ActionTimes Status { get; } = new("status");
+    public ActionTimes StatusTimes { get; } = new("status");
 
     /// <summary>
     /// Whether this command can switch the node back on. False for storage fencing, because a reservation goes to the
     /// machine that requests it, so the node must unfence itself.
     /// </summary>
-    public bool SwitchesOn => _level.Devices.All(device => device.Cuts != FencingScope.Storage);
+    public bool CanSwitchOn => _level.Devices.All(device => device.Cuts != FencingScope.Storage);
 
     /// <summary>Checks that the node can safely be switched through the device, and creates the cycle.</summary>
     /// <exception cref="CommandFailure">
     /// The node cannot be fenced, or fencing it would cost a service or the quorum.
     /// </exception>
-    public static async Task<PowerCycle> PrepareAsync(DeviceSite site, string? id, string? node, TextWriter output)
+    public static async Task<PowerCycle> PrepareAsync(DeviceSite context, string? id, string? node, TextWriter output)
     {
         if (id is null || node is null)
             throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");
-        var device = site.Devices(id)[0];
-        var target = site.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
-        node = site.Cluster.NameOf(target);
-        var scoped = await site.Bench.ScopeAsync();
-        var level = scoped.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(one => one.Id == id))
+        var device = context.SelectDevices(id)[0];
+        var target = context.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
+        node = context.Cluster.NameOf(target);
+        var scoped = await context.Bench.ScopeAsync();
+        var level = scoped.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == id))
             ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
-        if (level.Devices.Select(site.Bench.WhyNotUsable).FirstOrDefault(why => why is not null) is { } missing)
-            throw new CommandFailure(ExitCode.Unavailable, missing);
-        if (await site.StatusAsync() is { } status && Objection(site.Cluster, status, node) is { } why)
+        if (level.Devices.Select(context.Bench.WhyNotUsable)
+            .FirstOrDefault(why => why is not null) is { } unusableReason)
+            throw new CommandFailure(ExitCode.Unavailable, unusableReason);
+        if (await context.StatusAsync() is { } status && FindObjection(context.Cluster, status, node) is { } why)
             throw Refusal(why);
-        var cycle = new PowerCycle(site, device, level, output);
-        return cycle.SwitchesOn || site.Running is not null
+        var cycle = new PowerCycle(context, device, level, output);
+        return cycle.CanSwitchOn || context.Running is not null
             ? cycle
             : throw Refusal($"only {node} can get its storage back: start the cluster, and leave out --config");
     }
@@ -72,12 +73,12 @@ internal sealed class PowerCycle
     /// <returns>What went wrong; null if nothing did.</returns>
     public async Task<string?> RunAsync(CancellationToken stop)
     {
-        var problem = await AskGuardsAsync();
+        var problem = await RunGuardsAsync();
         if (problem is not null) return problem;
         try
         {
-            problem = await TurnAsync(PowerAction.Off, PowerOutcome.Off);
-            if (problem is null && _level.Cuts == FencingScope.Power && _site.Running is not null)
+            problem = await SwitchAsync(PowerAction.Off, PowerOutcome.Off);
+            if (problem is null && _level.Cuts == FencingScope.Power && _context.Running is not null)
                 problem = await AwaitLossAsync(stop);
         }
         catch (Exception fault) when (fault is CommandFailure or OperationCanceledException or NodeUnavailableException
@@ -86,24 +87,25 @@ internal sealed class PowerCycle
             problem = fault is OperationCanceledException ? "the test was interrupted" : fault.Message;
         }
 
-        if (!SwitchesOn) _output.WriteLine($"{_node} gets its storage back by itself, within a minute");
+        if (!CanSwitchOn) _output.WriteLine($"{_node} gets its storage back by itself, within a minute");
         // Switch on even after a failure, because a device that did not answer may still have cut the power.
-        var stuck = await TurnAsync(PowerAction.On, PowerOutcome.On);
-        if (stuck is null) return problem;
+        var switchOnProblem = await SwitchAsync(PowerAction.On, PowerOutcome.On);
+        if (switchOnProblem is null) return problem;
         var earlierProblem = problem is null ? "" : $"{problem}; ";
-        return $"{earlierProblem}{stuck}: switch {_node} on by hand";
+        return $"{earlierProblem}{switchOnProblem}: switch {_node} on by hand";
     }
 
     private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, why);
 
     /// <summary>Returns why the node must not be switched off in the running cluster, or null if it may.</summary>
-    private static string? Objection(ClusterConfiguration cluster, ClusterStatus status, string node)
+    private static string? FindObjection(ClusterConfiguration cluster, ClusterStatus status, string node)
     {
         if (node == status.Details.Node) return "this is the node itself: run the command on another one";
         if (!status.HasMember(node)) return $"{node} is no member, so nothing would show that it goes off";
-        if (!status.Nodes.First(one => one.Name == node).IsStandby || status.Resources.Any(one => one.MayBeOn(node)))
+        if (!status.Nodes.First(candidate => candidate.Name == node).IsStandby
+            || status.Resources.Any(candidate => candidate.MayBeOn(node)))
             return $"{node} may run resources: run 'ocf node standby {node}' first";
-        return FenceTrial.KeepsQuorum(cluster, status, node)
+        return FenceDryRun.KeepsQuorum(cluster, status, node)
             ? null
             : $"the cluster would lose its quorum without {node}";
     }
@@ -111,14 +113,14 @@ internal sealed class PowerCycle
     /// <summary>
     /// Runs the level's guards, which must all pass before anything is switched. Returns the first failure, or null.
     /// </summary>
-    private async Task<string?> AskGuardsAsync()
+    private async Task<string?> RunGuardsAsync()
     {
         foreach (var guard in _level.Guards)
         {
-            var run = await _site.Bench.AskAsync(guard, _level.Target, PowerAction.Off);
+            var run = await _context.Bench.AskAsync(guard, _level.Target, PowerAction.Off);
             var failure = run.Outcome == PowerOutcome.Off ? null : run.Reason;
-            if (guard.Id == _device.Id) Off.Add(run.Took, failure);
-            _output.WriteLine($"{guard.Id}: {failure ?? "passes"} ({Words.Span(run.Took)})");
+            if (guard.Id == _device.Id) OffTimes.Add(run.Took, failure);
+            _output.WriteLine($"{guard.Id}: {failure ?? "passes"} ({HumanFormat.Duration(run.Took)})");
             if (failure is not null) return $"{guard.Id}: {failure}; nothing was switched";
         }
 
@@ -129,7 +131,7 @@ internal sealed class PowerCycle
     /// Switches all devices of the level, then checks their states, in the same order as real fencing. Returns the
     /// first problem, or null.
     /// </summary>
-    private async Task<string?> TurnAsync(PowerAction action, PowerOutcome wanted)
+    private async Task<string?> SwitchAsync(PowerAction action, PowerOutcome expected)
     {
         string? problem = null;
         foreach (var step in (PowerAction[])[action, PowerAction.Status])
@@ -137,19 +139,20 @@ internal sealed class PowerCycle
         {
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
             if (ShouldSkip(device, step)) continue;
-            var run = await _site.Bench.AskAsync(device, _level.Target, step);
-            if (step == PowerAction.Off) _cuts[device.Id] = run;
+            var run = await _context.Bench.AskAsync(device, _level.Target, step);
+            if (step == PowerAction.Off) _offResults[device.Id] = run;
             string? failure = null;
-            if (run.Outcome != wanted)
-                failure = run.Reason == "" ? $"it says that {_node} is {Word(run.Outcome)}" : run.Reason;
+            if (run.Outcome != expected)
+                failure = run.Reason == "" ? $"it says that {_node} is {ToLowerName(run.Outcome)}" : run.Reason;
             if (device.Id == _device.Id && step != PowerAction.On)
             {
-                var times = step == PowerAction.Off ? Off : Status;
+                var times = step == PowerAction.Off ? OffTimes : StatusTimes;
                 times.Add(run.Took, failure);
             }
 
-            _output.WriteLine($"{device.Id}: {Word(step)} {_node}: {failure ?? Word(wanted)} ({Words.Span(run.Took)})");
-            if (failure is not null) problem ??= $"{device.Id}: {Word(step)}: {failure}";
+            _output.WriteLine(
+                $"{device.Id}: {ToLowerName(step)} {_node}: {failure ?? ToLowerName(expected)} ({HumanFormat.Duration(run.Took)})");
+            if (failure is not null) problem ??= $"{device.Id}: {ToLowerName(step)}: {failure}";
         }
 
         return problem;
@@ -162,7 +165,7 @@ internal sealed class PowerCycle
     private bool ShouldSkip(FencingDevice device, PowerAction step)
     {
         if (step == PowerAction.Off) return false;
-        if (_cuts.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
+        if (_offResults.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
         if (step == PowerAction.Status) return true;
         return offResult.ForbidsOn && !new FenceAgent(device, offResult.Abilities).IsFabric;
     }
@@ -170,22 +173,22 @@ internal sealed class PowerCycle
     /// <summary>Waits until the node has left the view and is fenced. Returns a problem if it stays a member.</summary>
     private async Task<string?> AwaitLossAsync(CancellationToken stop)
     {
-        var end = DateTime.UtcNow + _site.Timeout;
-        while (await _site.StatusAsync() is { } status && (status.Details.View is null || status.HasMember(_node)))
+        var deadline = DateTime.UtcNow + _context.Timeout;
+        while (await _context.StatusAsync() is { } status && (status.Details.View is null || status.HasMember(_node)))
         {
-            if (DateTime.UtcNow > end)
+            if (DateTime.UtcNow > deadline)
                 return $"{_level.Id} says that {_node} is off, but it is still a member: check its plug and its cables";
-            await Task.Delay(Pause, stop);
+            await Task.Delay(PollInterval, stop);
         }
 
         // Wait until the cluster has fenced the lost node too, or it would cut the power that this test restores.
-        var fencing = new Cluster(LocalNode.PathOf(_site.Socket)).Fencing;
-        await fencing.FenceAsync(_node, LocalNode.Operator(), stop);
+        var fencing = new Cluster(LocalNode.ResolveSocketPath(_context.Socket)).Fencing;
+        await fencing.FenceAsync(_node, LocalNode.DescribeOperator(), stop);
         _output.WriteLine($"the cluster has lost {_node}, and knows that it is off");
         return null;
     }
 
-    private static string Word<T>(T value)
+    private static string ToLowerName<T>(T value)
         where T : struct, Enum =>
         value.ToString().ToLowerInvariant();
 }

@@ -10,19 +10,19 @@ internal static class StorageCommand
     public static Command Create(Terminal terminal)
     {
         var file = new Argument<string>("FILE") { Description = "The storage; its server listens at FILE.sock" };
-        var words = new Argument<string[]>("REQUEST")
+        var requestWords = new Argument<string[]>("REQUEST")
         {
             Description = "query; or set-group, set-generation, allow, deny or write, with GROUP TOKEN [ARGUMENTS]",
             Arity = ArgumentArity.OneOrMore,
         };
         var serve = new Command("serve", "Serve the storage until the command is stopped") { file };
         serve.SetAction((parsed, stop) => RunAsync(parsed.GetRequiredValue(file), ReferenceStorage.ServeAsync, stop));
-        var ask = new Command("ask", "Make one request, and print the state of the storage") { file, words };
+        var ask = new Command("ask", "Make one request, and print the state of the storage") { file, requestWords };
         ask.SetAction((parsed, stop) => RunAsync(
             parsed.GetRequiredValue(file),
             async (path, token) =>
             {
-                var request = string.Join(' ', parsed.GetRequiredValue(words));
+                var request = string.Join(' ', parsed.GetRequiredValue(requestWords));
                 var answer = await ReferenceStorage.AskAsync(path, request, token)
                     ?? throw new CommandFailure(ExitCode.Indeterminate, "the storage ended before it answered");
                 if (answer is not ['o', 'k', ..]) throw new CommandFailure(ExitCode.Unsatisfied, answer);

@@ -16,11 +16,11 @@ internal static class BarrierCommand
         };
         var text = new Option<string>("--text") { Description = "What all parties are to print", HelpName = "TEXT" };
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the other parties");
-        var onTimeout = WordOption.Create<BarrierTimeout>(
+        var onTimeout = EnumOption.Create<BarrierTimeout>(
             "--on-timeout", "Give up alone, end the wait of all, or fence the nodes that are missing");
-        var onLoss = WordOption.Create<PartyLoss>(
+        var onLoss = EnumOption.Create<PartyLoss>(
             "--on-loss", "If a party dies: end the wait of all, go on without it, or wait for another one");
-        return ClientCommand.CreateVerdict(
+        return ClientCommand.CreateInterruptible(
             "barrier", "Wait until all parties have reached a barrier; one of them prints 'first'", [name, parties],
             [text, timeout, onTimeout, onLoss], async (parsed, cluster, stop) =>
             {
@@ -30,16 +30,16 @@ internal static class BarrierCommand
                 {
                     Parties = isNumber ? count : null,
                     Nodes = isNumber ? [] : parsed.GetRequiredValue(parties).Split(','),
-                    OnLoss = parsed.GetWord<PartyLoss>(onLoss),
+                    OnLoss = parsed.GetEnumValue<PartyLoss>(onLoss),
                     Timeout = waitTimeout,
-                    OnTimeout = parsed.GetWord<BarrierTimeout>(onTimeout),
+                    OnTimeout = parsed.GetEnumValue<BarrierTimeout>(onTimeout),
                 };
-                using var joining = ClientCommand.Limited(waitTimeout, stop);
+                using var joinTimeout = ClientCommand.CreateTimeoutSource(waitTimeout, stop);
                 await using var barrier =
-                    await cluster.JoinBarrierAsync(parsed.GetRequiredValue(name), options, joining.Token);
-                var pass = await barrier.EnterAsync(parsed.GetValue(text) ?? "", stop);
-                terminal.Output.WriteLine(pass.IsSerial ? "first" : "passed");
-                foreach (var party in pass.Parties.Where(party => party.Text != ""))
+                    await cluster.JoinBarrierAsync(parsed.GetRequiredValue(name), options, joinTimeout.Token);
+                var passage = await barrier.EnterAsync(parsed.GetValue(text) ?? "", stop);
+                terminal.Output.WriteLine(passage.IsSerial ? "first" : "passed");
+                foreach (var party in passage.Parties.Where(party => party.Text != ""))
                     terminal.Output.WriteLine($"{party.Node}: {party.Text}");
                 // The barrier may open before an interrupted party has withdrawn, but its script must not continue.
                 stop.ThrowIfCancellationRequested();

@@ -23,11 +23,12 @@ internal static class ClientCommand
         command.SetAction(async (parsed, stop) =>
         {
             if (confirm is not null) await confirm(parsed, stop);
-            using var waitTimeout = Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+            using var waitTimeout = CreateTimeoutSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             return await RunAsync(
                 async () =>
                 {
-                    await run(parsed, ClusterAt(LocalNode.PathOf(parsed.GetValue(socket))), waitTimeout.Token);
+                    await run(
+                        parsed, CreateClient(LocalNode.ResolveSocketPath(parsed.GetValue(socket))), waitTimeout.Token);
                     return ExitCode.Success;
                 },
                 stop);
@@ -38,7 +39,7 @@ internal static class ClientCommand
     /// <summary>
     /// Creates a command without a timeout, which may run until it is stopped and returns its own exit code.
     /// </summary>
-    public static Command CreateEndless(
+    public static Command CreateLongRunning(
         string name, string description, Argument[] arguments,
         Func<ParseResult, Cluster, CancellationToken, Task<int>> run)
     {
@@ -46,7 +47,7 @@ internal static class ClientCommand
         var command = new Command(name, description) { socket };
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction((parsed, stop) =>
-            RunAsync(() => run(parsed, ClusterAt(parsed.GetValue(socket)), stop), stop));
+            RunAsync(() => run(parsed, CreateClient(parsed.GetValue(socket)), stop), stop));
         return command;
     }
 
@@ -54,10 +55,10 @@ internal static class ClientCommand
     /// Creates a command whose exit code decides whether a script continues. An interruption therefore gives
     /// <see cref="ExitCode.Interrupted"/>, whereas the other commands treat it as success.
     /// </summary>
-    public static Command CreateVerdict(
+    public static Command CreateInterruptible(
         string name, string description, Argument[] arguments, Option[] options,
         Func<ParseResult, Cluster, CancellationToken, Task<int>> run) =>
-        CreateEndless(name, description, arguments, async (parsed, cluster, stop) =>
+        CreateLongRunning(name, description, arguments, async (parsed, cluster, stop) =>
         {
             try
             {
@@ -74,7 +75,7 @@ internal static class ClientCommand
     /// Returns a client without a connect timeout, because a command either has its own timeout or waits for the node
     /// to start.
     /// </summary>
-    private static Cluster ClusterAt(string? socket) =>
+    private static Cluster CreateClient(string? socket) =>
         new(new ClusterOptions { Socket = socket, ConnectTimeout = Timeout.InfiniteTimeSpan });
 
     public static Command With(this Command command, params Option[] options)
@@ -86,11 +87,11 @@ internal static class ClientCommand
     /// <summary>
     /// Returns a token source that is cancelled after the given time, or when the command is stopped.
     /// </summary>
-    public static CancellationTokenSource Limited(TimeSpan time, CancellationToken stop)
+    public static CancellationTokenSource CreateTimeoutSource(TimeSpan time, CancellationToken stop)
     {
-        var limited = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limited.CancelAfter(time);
-        return limited;
+        var source = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        source.CancelAfter(time);
+        return source;
     }
 
     /// <summary>Runs an action, and translates the client library's exceptions into messages and exit codes.</summary>

@@ -15,23 +15,23 @@ namespace Ocf.Cli;
 internal sealed partial class CommandGuard
 {
     /// <summary>The first argument with which <c>ocf</c> starts itself as a guard.</summary>
-    public const string Word = "--guard-command";
+    public const string StartArgument = "--guard-command";
 
-    private const int KillAgainMs = 50;
+    private const int KillIntervalMs = 50;
 
     /// <summary>
     /// The least time to wait for leftover jobs, because a daemon's parent exits shortly before the daemon has its own
     /// session.
     /// </summary>
-    private const int DetachMs = 100;
+    private const int MinJobWaitMs = 100;
 
     private readonly Lock _lock = new();
-    private readonly int _command;
-    private readonly Timer _expiry;
-    private readonly Timer _kill;
+    private readonly int _commandPid;
+    private readonly Timer _leaseExpiryTimer;
+    private readonly Timer _killTimer;
 
     /// <summary>When SIGKILL is due, as a tick count. Null until the tree is asked to end.</summary>
-    private long? _killAt;
+    private long? _killDeadline;
 
     private volatile bool _hasCommandEnded;
 
@@ -41,11 +41,11 @@ internal sealed partial class CommandGuard
     /// </summary>
     private int? _session;
 
-    private CommandGuard(int command, int lostGraceMs)
+    private CommandGuard(int commandPid, int lostGraceMs)
     {
-        _command = command;
-        _expiry = new Timer(_ => End(lostGraceMs));
-        _kill = new Timer(_ => Signal(Libc.Kill));
+        _commandPid = commandPid;
+        _leaseExpiryTimer = new Timer(_ => EndTree(lostGraceMs));
+        _killTimer = new Timer(_ => SignalTree(Libc.Kill));
     }
 
     /// <summary>
@@ -71,8 +71,8 @@ internal sealed partial class CommandGuard
 
     /// <summary>The entry point of the guard process: starts the command, and supervises it until it ends.</summary>
     /// <param name="args">
-    /// <see cref="Word"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the grace
-    /// after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
+    /// <see cref="StartArgument"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the
+    /// grace after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
     /// </param>
     /// <returns>The exit code of the command, unless that would hide a job that was cut short.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal)
@@ -96,14 +96,14 @@ internal sealed partial class CommandGuard
         try
         {
             var session = SessionOf(0);
-            var command = ChildProcess.Start(Launch.Of([.. args.Skip(commandIndex)]));
+            var commandPid = ChildProcess.Start(Launch.ForCommand([.. args.Skip(commandIndex)]));
             // The command stays in the terminal's session. The guard gets its own session and process name, so that
             // 'kill -9 %1' and 'killall -9 ocf' do not hit it.
             _ = StartSession();
             _ = ControlProcess(setName, "command-guard", third: 0, fourth: 0, fifth: 0);
-            var guard = new CommandGuard(command, lostGraceMs);
-            using var stopping = signals.Token.Register(() => guard.End(graceMs));
-            var exitCode = guard.Watch(pipe, lostGraceMs);
+            var guard = new CommandGuard(commandPid, lostGraceMs);
+            using var stopping = signals.Token.Register(() => guard.EndTree(graceMs));
+            var exitCode = guard.AwaitCommand(pipe, lostGraceMs);
             if (jobTimeoutMs < 0) return exitCode;
             var waitMs = exitCode == ExitCode.Interrupted ? 0 : jobTimeoutMs;
             if (guard.AwaitJobs(session, waitMs, graceMs)) return exitCode;
@@ -126,21 +126,21 @@ internal sealed partial class CommandGuard
     /// Waits for the command and returns its exit code. If the command was asked to end, also waits for the rest of the
     /// tree.
     /// </summary>
-    private int Watch(int pipe, int lostGraceMs)
+    private int AwaitCommand(int pipe, int lostGraceMs)
     {
         new Thread(() => ReadMessages(pipe, lostGraceMs)) { IsBackground = true }.Start();
         var exitCode = ExitCode.InternalError;
         while (true)
         {
             // Reap any child, including adopted orphans, until none is left.
-            var (child, status) = ChildProcess.Collect(-1);
+            var (child, status) = ChildProcess.Reap(-1);
             if (child <= 0) break;
-            if (child != _command) continue;
-            exitCode = ChildProcess.ExitCodeOf(status);
+            if (child != _commandPid) continue;
+            exitCode = ChildProcess.ToExitCode(status);
             lock (_lock)
             {
                 _hasCommandEnded = true;
-                if (_killAt is null) break;
+                if (_killDeadline is null) break;
             }
         }
 
@@ -157,22 +157,22 @@ internal sealed partial class CommandGuard
     private bool AwaitJobs(int session, int timeoutMs, int graceMs)
     {
         // Most commands leave nothing, and then /proc need not be read.
-        if (!HasChildren()) return true;
+        if (!ReapAndCheckChildren()) return true;
         lock (_lock) _session = session;
-        var endAt = Environment.TickCount64 + Math.Max(timeoutMs, DetachMs);
+        var deadline = Environment.TickCount64 + Math.Max(timeoutMs, MinJobWaitMs);
         // Scan /proc twice, because one scan can miss a job that forks and exits meanwhile.
-        while (HasChildren() && (Tree().Count > 0 || Tree().Count > 0))
+        while (ReapAndCheckChildren() && (ListDescendants().Count > 0 || ListDescendants().Count > 0))
         {
-            if (Environment.TickCount64 >= endAt) End(graceMs);
-            Thread.Sleep(KillAgainMs);
+            if (Environment.TickCount64 >= deadline) EndTree(graceMs);
+            Thread.Sleep(KillIntervalMs);
         }
 
-        _ = HasChildren();
-        lock (_lock) return _killAt is null;
+        _ = ReapAndCheckChildren();
+        lock (_lock) return _killDeadline is null;
     }
 
     /// <summary>Reaps the children that have exited, and returns whether any are left.</summary>
-    private static bool HasChildren()
+    private static bool ReapAndCheckChildren()
     {
         while (true)
         {
@@ -182,49 +182,51 @@ internal sealed partial class CommandGuard
         }
     }
 
-    private List<int> Tree() => ProcessEntry.Below(Environment.ProcessId)
+    private List<int> ListDescendants() => ProcessEntry.GetDescendants(Environment.ProcessId)
         .FindAll(each => _session is not { } session || SessionOf(each) == session);
 
     /// <summary>Handles the messages from <c>ocf</c>, and ends the tree when the pipe is closed.</summary>
     private void ReadMessages(int pipe, int lostGraceMs)
     {
-        using var orders = new AnonymousPipeClientStream(PipeDirection.In, new SafePipeHandle(pipe, ownsHandle: true));
-        Span<long> order = stackalloc long[2];
-        var bytes = MemoryMarshal.AsBytes(order);
-        while (orders.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false) == bytes.Length)
+        using var pipeStream =
+            new AnonymousPipeClientStream(PipeDirection.In, new SafePipeHandle(pipe, ownsHandle: true));
+        Span<long> message = stackalloc long[2];
+        var bytes = MemoryMarshal.AsBytes(message);
+        while (pipeStream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false) == bytes.Length)
         {
-            var kind = (Order)order[0];
-            var number = order[1];
-            if (kind == Order.Expire) _expiry.Change(Math.Max(0, number - Environment.TickCount64), Timeout.Infinite);
-            else if (kind == Order.End || _hasCommandEnded) End(number);
+            var kind = (Order)message[0];
+            var number = message[1];
+            if (kind == Order.Expire)
+                _leaseExpiryTimer.Change(Math.Max(0, number - Environment.TickCount64), Timeout.Infinite);
+            else if (kind == Order.End || _hasCommandEnded) EndTree(number);
         }
 
-        End(lostGraceMs);
+        EndTree(lostGraceMs);
     }
 
     /// <summary>
     /// Sends SIGTERM to the tree once, and SIGKILL after the grace period. A later call may shorten that period.
     /// </summary>
-    private void End(long graceMs)
+    private void EndTree(long graceMs)
     {
         lock (_lock)
         {
-            var isFirst = _killAt is null;
-            var killAt = Environment.TickCount64 + graceMs;
-            if (killAt >= _killAt) return;
-            _killAt = killAt;
+            var isFirst = _killDeadline is null;
+            var killDeadline = Environment.TickCount64 + graceMs;
+            if (killDeadline >= _killDeadline) return;
+            _killDeadline = killDeadline;
             // Also send SIGCONT, because a stopped process handles SIGTERM only when it continues.
-            if (isFirst) Signal(Libc.Terminate, Libc.Continue);
-            _kill.Change(graceMs, KillAgainMs);
+            if (isFirst) SignalTree(Libc.Terminate, Libc.Continue);
+            _killTimer.Change(graceMs, KillIntervalMs);
         }
     }
 
-    private void Signal(params ReadOnlySpan<int> signals)
+    private void SignalTree(params ReadOnlySpan<int> signals)
     {
         lock (_lock)
         {
-            var tree = Tree();
-            if (!_hasCommandEnded && !tree.Contains(_command)) tree.Add(_command);
+            var tree = ListDescendants();
+            if (!_hasCommandEnded && !tree.Contains(_commandPid)) tree.Add(_commandPid);
             foreach (var signal in signals) ProcessEntry.Signal(tree, signal);
         }
     }

@@ -13,39 +13,39 @@ internal static class ElectionCommand
         var name = new Argument<string>("ELECTION") { Description = "Its name" };
         return new Command("election", "Elect one leader in the cluster")
         {
-            Run(),
+            CreateRunCommand(),
             ClientCommand.Create("leader", "Print the node of the leader", [name],
                 async (parsed, cluster, stop) =>
                 {
-                    var wanted = parsed.GetRequiredValue(name);
-                    var leader = await cluster.State.GetAsync($"elections/{wanted}", stop)
-                        ?? throw new CommandFailure(ExitCode.NoSuchObject, $"no client leads in '{wanted}'");
+                    var election = parsed.GetRequiredValue(name);
+                    var leader = await cluster.State.GetAsync($"elections/{election}", stop)
+                        ?? throw new CommandFailure(ExitCode.NoSuchObject, $"no client leads in '{election}'");
                     terminal.Output.WriteLine(leader.Holder);
                 }),
         };
     }
 
-    private static Command Run()
+    private static Command CreateRunCommand()
     {
         var name = new Argument<string>("ELECTION") { Description = "Commands with the same one run one at a time" };
-        var program = HeldProgram.Argument("What to run as the leader, after '--'");
-        var guard = new GuardOptions();
+        var program = ExclusiveCommandRunner.Argument("What to run as the leader, after '--'");
+        var guardOptions = new GuardOptions();
         var lease = new Option<int?>("--lease")
         {
             Description = "Lose the lead if it cannot be renewed for so long; the next leader waits for no fencing",
             HelpName = "SECONDS",
         };
-        return ClientCommand.CreateEndless(
+        return ClientCommand.CreateLongRunning(
             "run", "Wait for the lead, and run a command with it; OCF_TOKEN is its fencing token", [name, program],
             async (parsed, cluster, stop) =>
             {
                 var election = parsed.GetRequiredValue(name);
-                TimeSpan? term = parsed.GetValue(lease) is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
-                await using var hold = term is { } length
+                TimeSpan? leaseDuration = parsed.GetValue(lease) is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+                await using var hold = leaseDuration is { } length
                     ? await cluster.LeadAsync(election, length, text: "", stop)
                     : await cluster.LeadAsync(election, text: "", stop);
-                return await HeldProgram.RunAsync(
-                    parsed.GetRequiredValue(program), guard.Read(parsed), hold, term, stop);
-            }).With([lease, .. guard.All]);
+                return await ExclusiveCommandRunner.RunAsync(
+                    parsed.GetRequiredValue(program), guardOptions.Read(parsed), hold, leaseDuration, stop);
+            }).With([lease, .. guardOptions.All]);
     }
 }

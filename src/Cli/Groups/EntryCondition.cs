@@ -29,7 +29,7 @@ internal sealed class EntryCondition
         Description = "Only if there is no such entry; else exit with 1",
     };
 
-    public int CountGiven(ParseResult parsed) =>
+    public int CountConditions(ParseResult parsed) =>
         new[] { parsed.GetValue(Revision) is not null, parsed.GetValue(Value) is not null, parsed.GetValue(Absent) }
             .Count(isGiven => isGiven);
 
@@ -37,28 +37,30 @@ internal sealed class EntryCondition
     public async Task WriteAsync(
         ParseResult parsed, ClusterState state, StateWrite write, TimeSpan? timeToLive, CancellationToken stop)
     {
-        if (CountGiven(parsed) > 1)
+        if (CountConditions(parsed) > 1)
             throw new CommandFailure(ExitCode.Usage, "give only one of --if-revision, --if-value and --if-absent");
         // Revision 0 means that the entry must not exist, and null that any revision will do.
         var revision = parsed.GetValue(Absent) ? 0 : parsed.GetValue(Revision);
         if (parsed.GetValue(Value) is not { } value)
         {
-            if (await TryAsync(revision)) return;
-            throw Unmet(revision == 0 ? "exists already" : $"does not have revision {revision}");
+            if (await TryWriteAsync(revision)) return;
+            throw ConditionFailure(revision == 0 ? "exists already" : $"does not have revision {revision}");
         }
 
         // Retry, because another client may write the same value, with a new revision, between the read and the write.
         while (await state.GetAsync(write.Key, stop) is { } entry && entry.Value == value)
-            if (await TryAsync(entry.Revision))
+            if (await TryWriteAsync(entry.Revision))
                 return;
-        throw Unmet("does not have that value");
+        throw ConditionFailure("does not have that value");
 
-        async Task<bool> TryAsync(ulong? expected)
+        async Task<bool> TryWriteAsync(ulong? expected)
         {
-            Dictionary<string, ulong> conditions = expected is { } known ? new() { [write.Key] = known } : [];
+            Dictionary<string, ulong> conditions =
+                expected is { } expectedRevision ? new() { [write.Key] = expectedRevision } : [];
             return await state.TryWriteAsync(conditions, [write], timeToLive, stop) is not null;
         }
 
-        CommandFailure Unmet(string why) => new(ExitCode.ClaimFailed, $"'{write.Key}' {why}; nothing was changed");
+        CommandFailure ConditionFailure(string why) =>
+            new(ExitCode.ClaimFailed, $"'{write.Key}' {why}; nothing was changed");
     }
 }

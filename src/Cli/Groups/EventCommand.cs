@@ -16,9 +16,9 @@ internal static class EventCommand
         {
             ClientCommand.Create("create", "Make a topic, so that other users than administrators can publish", [topic],
                 (parsed, cluster, stop) => cluster.Topic(parsed.GetRequiredValue(topic)).CreateAsync(stop)),
-            Publish(topic),
-            Read(terminal),
-            ListTopics(terminal),
+            CreatePublishCommand(topic),
+            CreateReadCommand(terminal),
+            CreateTopicsCommand(terminal),
             ClientCommand.Create("clear", "Drop one event", [topic, number], (parsed, cluster, stop) =>
                 cluster.Topic(parsed.GetRequiredValue(topic)).ClearAsync(parsed.GetRequiredValue(number), stop)),
             ClientCommand.Create("forget", "Remove a cursor", [topic, cursor], (parsed, cluster, stop) =>
@@ -30,7 +30,7 @@ internal static class EventCommand
         };
     }
 
-    private static Command ListTopics(Terminal terminal)
+    private static Command CreateTopicsCommand(Terminal terminal)
     {
         var command = new Command("topics", "Print the topics of the cluster, with the schema of their lines");
         command.SetAction(parsed =>
@@ -41,12 +41,12 @@ internal static class EventCommand
         return command;
     }
 
-    private static Command Publish(Argument<string> topic)
+    private static Command CreatePublishCommand(Argument<string> topic)
     {
         var text = new Argument<string>("TEXT") { Description = "What has happened" };
-        var subject = Option<string>("--subject", "TEXT", "What readers can filter by, as in disk/full");
-        var priority = Option<int?>("--priority", "0..3", "0 is the highest, and is kept longest (default: 3)");
-        var retention = Option<int?>("--retention", "SECONDS", "Drop the event after this time");
+        var subject = CreateOption<string>("--subject", "TEXT", "What readers can filter by, as in disk/full");
+        var priority = CreateOption<int?>("--priority", "0..3", "0 is the highest, and is kept longest (default: 3)");
+        var retention = CreateOption<int?>("--retention", "SECONDS", "Drop the event after this time");
         return ClientCommand.Create("publish", "Add an event to a topic", [topic, text], (parsed, cluster, stop) =>
         {
             var newEvent = new NewEvent(parsed.GetRequiredValue(text))
@@ -60,25 +60,26 @@ internal static class EventCommand
         }).With(subject, priority, retention);
     }
 
-    private static Command Read(Terminal terminal)
+    private static Command CreateReadCommand(Terminal terminal)
     {
         var topics = new Argument<string[]>("TOPIC")
         {
             Description = "Its name; the events of several topics come in one order",
             Arity = ArgumentArity.OneOrMore,
         };
-        var after = Option<ulong?>(
+        var after = CreateOption<ulong?>(
             "--after", "NUMBER", "Begin after that event; 0 for all that are kept (default: new ones only)");
-        var cursor = Option<string>("--cursor", "NAME", "Resume where the last reader with this name stopped");
-        var subjects = Option<string[]>("--subject", "FILTER", "Only such subjects, as in 'disk/*'; can be repeated");
-        var priority = Option<int?>("--priority", "0..3", "Only this priority and higher ones; 0 is the highest");
+        var cursor = CreateOption<string>("--cursor", "NAME", "Resume where the last reader with this name stopped");
+        var subjects =
+            CreateOption<string[]>("--subject", "FILTER", "Only such subjects, as in 'disk/*'; can be repeated");
+        var priority = CreateOption<int?>("--priority", "0..3", "Only this priority and higher ones; 0 is the highest");
         var isLong = new Option<bool>("--long") { Description = "Also print time, publisher, priority and subject" };
-        var command = ClientCommand.CreateEndless(
+        var command = ClientCommand.CreateLongRunning(
             "read", "Print the events of a topic, until the command is stopped", [topics],
             async (parsed, cluster, stop) =>
             {
                 var names = parsed.GetRequiredValue(topics);
-                var wanted = new Subscription
+                var subscription = new Subscription
                 {
                     OtherTopics = names[1..],
                     After = parsed.GetValue(after),
@@ -86,7 +87,7 @@ internal static class EventCommand
                     Subjects = parsed.GetValue(subjects) ?? [],
                     Priority = parsed.GetValue(priority),
                 };
-                await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(wanted, stop))
+                await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(subscription, stop))
                 {
                     var topicLabel = names.Length > 1 ? $"{topicEvent.Topic} " : "";
                     Print(topicEvent, topicLabel, parsed.GetValue(isLong), terminal);
@@ -97,18 +98,18 @@ internal static class EventCommand
         return command.With(after, cursor, subjects, priority, isLong);
     }
 
-    private static Option<T> Option<T>(string name, string value, string description) =>
-        new(name) { HelpName = value, Description = description };
+    private static Option<T> CreateOption<T>(string name, string helpName, string description) =>
+        new(name) { HelpName = helpName, Description = description };
 
-    private static void Print(TopicEvent topicEvent, string topic, bool isLong, Terminal terminal)
+    private static void Print(TopicEvent topicEvent, string topicPrefix, bool isLong, Terminal terminal)
     {
         if (topicEvent.Missed > 0)
-            terminal.Output.WriteLine($"{topic}({Words.Count((long)topicEvent.Missed, "event")} not kept)");
+            terminal.Output.WriteLine($"{topicPrefix}({HumanFormat.Count((long)topicEvent.Missed, "event")} not kept)");
         var header =
             $" {topicEvent.At:u} {topicEvent.Publisher}@{topicEvent.Node} p{topicEvent.Priority} {topicEvent.Subject}"
                 .TrimEnd();
         var text = topicEvent.IsBinary ? $"base64:{Convert.ToBase64String(topicEvent.Data.Span)}" : topicEvent.Text;
-        terminal.Output.WriteLine($"{topic}{topicEvent.Number}{(isLong ? header : "")}: {text}");
+        terminal.Output.WriteLine($"{topicPrefix}{topicEvent.Number}{(isLong ? header : "")}: {text}");
         terminal.Output.Flush();
     }
 }

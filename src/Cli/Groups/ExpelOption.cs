@@ -24,7 +24,7 @@ internal static class ExpelOption
         }
         catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled && script is not null)
         {
-            await HeldProgram.RunAsync(["/bin/sh", "-c", script], token: 0, held: null, stop);
+            await ExclusiveCommandRunner.RunAsync(["/bin/sh", "-c", script], token: 0, held: null, stop);
             throw;
         }
     }

@@ -18,57 +18,58 @@ internal static class GroupCommand
                 async (_, cluster, stop) =>
                 {
                     foreach (var (name, members) in await cluster.ListGroupsAsync(stop))
-                        terminal.Output.WriteLine($"{name}: {Words.Count(members, "member")}");
+                        terminal.Output.WriteLine($"{name}: {HumanFormat.Count(members, "member")}");
                 }),
-            Join(group, terminal),
-            ClientCommand.CreateEndless("cat", "Print what happens in a group, without being a member", [group],
+            CreateJoinCommand(group, terminal),
+            ClientCommand.CreateLongRunning("cat", "Print what happens in a group, without being a member", [group],
                 async (parsed, cluster, stop) => await PrintAsync(
                     await cluster.ListenAsync(parsed.GetRequiredValue(group), stop), terminal, stop)),
             ClientCommand.Create("send", "Send a message to a group", [group, text], async (parsed, cluster, stop) =>
             {
-                await using var place = await cluster.ListenAsync(parsed.GetRequiredValue(group), stop);
-                await place.SendAsync(parsed.GetRequiredValue(text));
+                await using var connection = await cluster.ListenAsync(parsed.GetRequiredValue(group), stop);
+                await connection.SendAsync(parsed.GetRequiredValue(text));
             }),
             TestbedCommand.Create(terminal, "group bench", "Measure how many messages a second the nodes can carry"),
             TestbedCommand.Create(terminal, "group report", "Write table and plot of what 'bench' has measured"),
         };
     }
 
-    private static Command Join(Argument<string> group, Terminal terminal)
+    private static Command CreateJoinCommand(Argument<string> group, Terminal terminal)
     {
-        var about = new Argument<string>("TEXT")
+        var memberText = new Argument<string>("TEXT")
         {
             Description = "A description for the other members",
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = _ => "",
         };
         var onExpel = ExpelOption.Create();
-        return ClientCommand.CreateEndless(
-            "join", "Be a member until the command is stopped, and print what happens", [group, about],
+        return ClientCommand.CreateLongRunning(
+            "join", "Be a member until the command is stopped, and print what happens", [group, memberText],
             async (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(group);
-                var text = parsed.GetRequiredValue(about);
-                var place = await cluster.JoinAsync(name, text, stop);
-                await ExpelOption.WatchAsync(PrintAsync(place, terminal, stop), parsed.GetValue(onExpel), stop);
+                var text = parsed.GetRequiredValue(memberText);
+                var connection = await cluster.JoinAsync(name, text, stop);
+                await ExpelOption.WatchAsync(PrintAsync(connection, terminal, stop), parsed.GetValue(onExpel), stop);
                 return ExitCode.Success;
             }).With(onExpel);
     }
 
-    private static async Task<int> PrintAsync(Group place, Terminal terminal, CancellationToken stop)
+    private static async Task<int> PrintAsync(Group connection, Terminal terminal, CancellationToken stop)
     {
-        await using (place)
+        await using (connection)
         {
-            await foreach (var groupEvent in place.ReadAsync(stop))
+            await foreach (var groupEvent in connection.ReadAsync(stop))
             {
                 terminal.Output.WriteLine(groupEvent switch
                 {
                     GroupMessage { From: { } from } message => $"{NameOf(from)}: {message.Text}",
                     GroupMessage message => $"(no member): {message.Text}",
                     GroupMembers members => $"members: {string.Join(", ", members.Members.Select(NameOf))}",
-                    GroupTransition end => $"going on together: {string.Join(", ", end.Together.Select(NameOf))}",
+                    GroupTransition transition =>
+                        $"going on together: {string.Join(", ", transition.Together.Select(NameOf))}",
                     GroupQuorumChanged quorum => quorum.HasQuorum ? "the group has quorum" : "the group has no quorum",
-                    GroupApplication asks => $"wants to join: {NameOf(asks.Program)}",
+                    GroupApplication application => $"wants to join: {NameOf(application.Program)}",
                     _ => $"{groupEvent}",
                 });
                 terminal.Output.Flush();

@@ -2,16 +2,18 @@ using System.CommandLine;
 
 namespace Ocf.Cli;
 
-/// <summary>The options that say how the command of a <see cref="HeldProgram"/> and its jobs are ended.</summary>
+/// <summary>
+/// The options that say how the command of a <see cref="ExclusiveCommandRunner"/> and its jobs are ended.
+/// </summary>
 internal sealed class GuardOptions
 {
     private const int FallbackJobSeconds = 60;
     private const int MaxSeconds = 7 * 24 * 60 * 60;
 
-    private readonly Option<int?> _jobTimeout = NumberOption.Optional(
+    private readonly Option<int?> _jobTimeout = NumberOption.CreateOptional(
         "--job-timeout", "SECONDS",
         $"Wait so long for jobs that the command leaves, then end them (default: {FallbackJobSeconds})",
-        least: 0,
+        min: 0,
         MaxSeconds);
 
     private readonly Option<bool> _keepJobs = new("--keep-jobs")
@@ -19,10 +21,10 @@ internal sealed class GuardOptions
         Description = "Let such jobs run on unprotected, and do not wait for them",
     };
 
-    private readonly Option<int?> _killAfter = NumberOption.Optional(
+    private readonly Option<int?> _killAfter = NumberOption.CreateOptional(
         "--kill-after", "SECONDS",
         "From SIGTERM to SIGKILL (default: 10, but 0.1 after a loss, when the next holder may run)",
-        least: 0,
+        min: 0,
         MaxSeconds);
 
     public GuardOptions() => _jobTimeout.Validators.Add(result =>

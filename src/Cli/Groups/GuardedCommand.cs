@@ -12,29 +12,32 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class GuardedCommand : IDisposable
 {
-    private readonly SafePipeHandle _orders;
+    private readonly SafePipeHandle _pipe;
 
-    /// <param name="held">The connection to the node, which stays open for as long as the guard runs.</param>
+    /// <param name="heldConnection">The connection to the node, which stays open for as long as the guard runs.</param>
     /// <param name="lostGraceMs">The time between SIGTERM and SIGKILL if the held lock or lead is lost.</param>
     public GuardedCommand(
-        IReadOnlyList<string> command, ulong token, Connection? held, GuardTimes times, int lostGraceMs,
+        IReadOnlyList<string> command, ulong token, Connection? heldConnection, GuardTimes times, int lostGraceMs,
         (string, string)[] variables)
     {
-        command = [Find(command), .. command.Skip(1)];
+        command = [FindProgram(command), .. command.Skip(1)];
         try
         {
-            (var read, _orders) = ChildProcess.OpenPipe();
-            using var theirs = read;
+            (var readEnd, _pipe) = ChildProcess.OpenPipe();
+            using var readEndScope = readEnd;
             // Make the pipe non-blocking, so that a suspended guard cannot block the renewal of a lease.
-            _ = Libc.SetFlags(ChildProcess.NumberOf(_orders), Libc.SetStatusFlags, Libc.NonBlocking);
-            var pipe = ChildProcess.NumberOf(read);
+            _ = Libc.SetFlags(ChildProcess.GetDescriptorNumber(_pipe), Libc.SetStatusFlags, Libc.NonBlocking);
+            var pipe = ChildProcess.GetDescriptorNumber(readEnd);
             // The guard always expects two descriptors, so without an open connection it gets the pipe twice.
-            var connection = held is { Descriptor: { IsClosed: false } open } ? ChildProcess.NumberOf(open) : pipe;
+            var connection = heldConnection is { Descriptor: { IsClosed: false } open }
+                ? ChildProcess.GetDescriptorNumber(open)
+                : pipe;
             int[] numbers = [pipe, connection, lostGraceMs, times.GraceMs, times.JobTimeoutMs ?? -1];
-            var launch = Launch.Of(
-                [.. ProcessImage.Program, CommandGuard.Word, .. numbers.Select(each => $"{each}"), .. command],
+            var launch = Launch.ForCommand(
+                [.. ProcessImage.SelfCommand, CommandGuard.StartArgument, .. numbers.Select(each => $"{each}"),
+                    .. command],
                 [("OCF_TOKEN", token.ToString(CultureInfo.InvariantCulture)), .. variables]);
-            Guard = ChildProcess.Attached(launch, (pipe, pipe), (connection, connection));
+            Guard = ChildProcess.StartAttached(launch, (pipe, pipe), (connection, connection));
         }
         catch (IOException fault)
         {
@@ -45,12 +48,12 @@ internal sealed class GuardedCommand : IDisposable
     /// <summary>The guard process, which exits with the command's exit code.</summary>
     public ChildProcess Guard { get; }
 
-    public void Send(CommandGuard.Order order, long number)
+    public void Send(CommandGuard.Order message, long number)
     {
-        var bytes = MemoryMarshal.AsBytes<long>([(long)order, number]);
-        lock (_orders)
-            if (!_orders.IsClosed)
-                _ = Libc.Write(ChildProcess.NumberOf(_orders), bytes, (nuint)bytes.Length);
+        var bytes = MemoryMarshal.AsBytes<long>([(long)message, number]);
+        lock (_pipe)
+            if (!_pipe.IsClosed)
+                _ = Libc.Write(ChildProcess.GetDescriptorNumber(_pipe), bytes, (nuint)bytes.Length);
     }
 
     /// <summary>
@@ -60,17 +63,17 @@ internal sealed class GuardedCommand : IDisposable
     /// </summary>
     /// <returns>The name by which a shell would find the program.</returns>
     /// <exception cref="CommandFailure">There is no such program.</exception>
-    public static string Find(IReadOnlyList<string> command)
+    public static string FindProgram(IReadOnlyList<string> command)
     {
         try
         {
-            Launch.Find(command[0]);
+            Launch.FindExecutable(command[0]);
             return command[0];
         }
         catch (IOException) when (!command[0].Contains('/') && File.Exists(command[0])
             && !OperatingSystem.IsWindows() && !File.GetUnixFileMode(".").HasFlag(UnixFileMode.OtherWrite))
         {
-            return Find([$"./{command[0]}"]);
+            return FindProgram([$"./{command[0]}"]);
         }
         catch (IOException fault)
         {
@@ -81,6 +84,6 @@ internal sealed class GuardedCommand : IDisposable
     /// <summary>Closes the pipe, which the guard treats as the loss of the held lock or lead.</summary>
     public void Dispose()
     {
-        lock (_orders) _orders.Dispose();
+        lock (_pipe) _pipe.Dispose();
     }
 }

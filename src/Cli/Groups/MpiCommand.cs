@@ -7,14 +7,14 @@ namespace Ocf.Cli;
 internal static class MpiCommand
 {
     public static Command Create(Terminal terminal) =>
-        new("mpi", "Run MPICH programs across the members") { Run(), Serve(terminal) };
+        new("mpi", "Run MPICH programs across the members") { CreateRunCommand(), CreateServeCommand(terminal) };
 
-    private static Command Run()
+    private static Command CreateRunCommand()
     {
         var program = new Argument<string>("PROGRAM") { Description = "The program, at the same path on each node" };
         var arguments = new VerbatimArguments("ARGS") { Description = "Its arguments" };
-        var ranks = NumberOption.Optional(
-            "--ranks", "N", "The number of processes (default: one per node)", most: MpiJob.MaxRanks);
+        var ranks = NumberOption.CreateOptional(
+            "--ranks", "N", "The number of processes (default: one per node)", max: MpiJob.MaxRanks);
         ranks.Aliases.Add("-n");
         ranks.Aliases.Add("-np");
         var hosts = new Option<string>("--hosts")
@@ -30,7 +30,7 @@ internal static class MpiCommand
             Description = "A variable for the ranks; NAME alone passes its current value", HelpName = "NAME=VALUE",
         };
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the job to start");
-        return ClientCommand.CreateVerdict(
+        return ClientCommand.CreateInterruptible(
             "run", "Run a job as mpiexec does; for administrators", [program, arguments],
             [ranks, hosts, directory, variables, timeout], (parsed, cluster, stop) =>
             {
@@ -41,20 +41,20 @@ internal static class MpiCommand
                     throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; try 'ocf mpi run --help'");
                 var command = new RankCommand(
                     [name, .. parsed.GetValue(arguments) ?? []], Path.GetFullPath(parsed.GetValue(directory) ?? "."),
-                    [.. (parsed.GetValue(variables) ?? []).Select(Assignment)]);
+                    [.. (parsed.GetValue(variables) ?? []).Select(ToAssignment)]);
                 var submission = new JobSubmission(command, parsed.GetValue(ranks), parsed.GetValue(hosts)?.Split(','));
                 return submission.RunAsync(cluster, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             });
     }
 
-    private static Command Serve(Terminal terminal)
+    private static Command CreateServeCommand(Terminal terminal)
     {
         var user = new Option<string>("--user")
         {
             Description = "The unprivileged user that runs the ranks", HelpName = "NAME", Required = true,
         };
         var proxy = new Option<string>("--proxy") { Description = "Run one job's ranks on this node", Hidden = true };
-        return ClientCommand.CreateEndless(
+        return ClientCommand.CreateLongRunning(
             "serve",
             "Be the launcher that lets this node run ranks; needs root",
             arguments: [],
@@ -68,7 +68,7 @@ internal static class MpiCommand
     }
 
     /// <summary>Validates a value of <c>--env</c>, and expands a bare NAME to NAME=VALUE.</summary>
-    private static string Assignment(string variable)
+    private static string ToAssignment(string variable)
     {
         var name = variable.Split('=')[0];
         if (name == "" || char.IsDigit(name[0]) || !name.All(each => each == '_' || char.IsAsciiLetterOrDigit(each)))

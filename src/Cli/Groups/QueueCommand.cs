@@ -12,14 +12,15 @@ internal static class QueueCommand
     /// The pause after a failed attempt, so that a message on which every worker fails does not keep the disks of all
     /// nodes busy.
     /// </summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     public static Command Create(Terminal terminal)
     {
         var queue = new Argument<string>("QUEUE") { Description = "Its name" };
         var text = new Argument<string>("TEXT") { Description = "The message" };
         var priority = new Option<int?>("--priority") { Description = "0 comes first (default: 3)", HelpName = "0..3" };
-        var attempts = NumberOption.Optional("--attempts", "N", "After so many it is set aside (default: no limit)");
+        var attempts =
+            NumberOption.CreateOptional("--attempts", "N", "After so many it is set aside (default: no limit)");
         var order = new Option<string>("--order")
         {
             Description = "When later messages may pass it: never (strict), after one failure (loose), "
@@ -27,27 +28,28 @@ internal static class QueueCommand
             HelpName = "ORDER",
         };
         order.AcceptOnlyFromAmong("default", "strict", "loose");
-        var program = HeldProgram.Argument("What to run for each message, after '--': 0 finishes it");
+        var program = ExclusiveCommandRunner.Argument("What to run for each message, after '--': 0 finishes it");
         return new Command("queue", "Give each message to one of several workers")
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>
             {
-                var to = cluster.Queue(parsed.GetRequiredValue(queue));
+                var target = cluster.Queue(parsed.GetRequiredValue(queue));
                 var message = parsed.GetRequiredValue(text);
-                var rank = parsed.GetValue(priority) ?? PutInQueue.LowestPriority;
-                var passing = Enum.Parse<QueueOrder>(parsed.GetValue(order) ?? "default", ignoreCase: true);
-                return to.PutAsync(message, passing, rank, parsed.GetValue(attempts), stop);
+                var messagePriority = parsed.GetValue(priority) ?? PutInQueue.LowestPriority;
+                var queueOrder = Enum.Parse<QueueOrder>(parsed.GetValue(order) ?? "default", ignoreCase: true);
+                return target.PutAsync(message, queueOrder, messagePriority, parsed.GetValue(attempts), stop);
             }).With(priority, attempts, order),
-            List(queue, terminal),
-            Edit("remove", "Remove a message", queue, retries: false, terminal),
-            Edit("retry", "Queue a failed message, with all its attempts again", queue, retries: true, terminal),
-            ClientCommand.CreateEndless(
+            CreateListCommand(queue, terminal),
+            CreateEditCommand("remove", "Remove a message", queue, isRetry: false, terminal),
+            CreateEditCommand(
+                "retry", "Queue a failed message, with all its attempts again", queue, isRetry: true, terminal),
+            ClientCommand.CreateLongRunning(
                 "work", "Run a command for each message, with OCF_MESSAGE, OCF_ATTEMPT and OCF_TOKEN", [queue, program],
                 async (parsed, cluster, stop) =>
                 {
                     // Check the command first, or each start with a mistyped command would use up one of a message's
                     // attempts.
-                    _ = GuardedCommand.Find(parsed.GetRequiredValue(program));
+                    _ = GuardedCommand.FindProgram(parsed.GetRequiredValue(program));
                     while (true)
                     {
                         await using var worker = await cluster.Queue(parsed.GetRequiredValue(queue)).JoinAsync(stop);
@@ -57,7 +59,7 @@ internal static class QueueCommand
         };
     }
 
-    private static Command List(Argument<string> queue, Terminal terminal)
+    private static Command CreateListCommand(Argument<string> queue, Terminal terminal)
     {
         var failed = new Option<bool>("--failed") { Description = "Only those that are set aside, or keep failing" };
         const string description = "Print the messages that are not finished, each with its number";
@@ -65,19 +67,20 @@ internal static class QueueCommand
         {
             foreach (var item in await cluster.Queue(parsed.GetRequiredValue(queue)).ListAsync(stop))
                 if (item.State == QueueItemState.Failed || !parsed.GetValue(failed))
-                    terminal.Output.WriteLine(LineOf(item));
+                    terminal.Output.WriteLine(FormatItem(item));
         }).With(failed);
     }
 
     /// <summary>
     /// Formats a message as one line. Its text is JSON-escaped, so that it cannot forge a line or control the terminal.
     /// </summary>
-    private static string LineOf(QueueItem item) =>
+    private static string FormatItem(QueueItem item) =>
         $"{item.Number} {item.State.ToString().ToLowerInvariant()} attempts={item.Attempts} priority={item.Priority} "
         + (item.Node == "" ? "" : $"node={item.Node} ")
-        + $"\"{JsonEncodedText.Encode(item.Text, JsonText.OneLine.Encoder)}\"";
+        + $"\"{JsonEncodedText.Encode(item.Text, JsonText.SingleLineOptions.Encoder)}\"";
 
-    private static Command Edit(string verb, string summary, Argument<string> name, bool retries, Terminal terminal)
+    private static Command CreateEditCommand(
+        string verb, string summary, Argument<string> name, bool isRetry, Terminal terminal)
     {
         var number = new Argument<string>("NUMBER")
         {
@@ -87,22 +90,22 @@ internal static class QueueCommand
         return ClientCommand.Create(verb, summary, [name, number], async (parsed, cluster, stop) =>
         {
             var queue = cluster.Queue(parsed.GetRequiredValue(name));
-            var given = parsed.GetValue(number);
-            if (parsed.GetValue(failed) && given is null)
+            var numberText = parsed.GetValue(number);
+            if (parsed.GetValue(failed) && numberText is null)
             {
                 var items = await queue.ListAsync(stop);
                 var editedCount = await items.ToAsyncEnumerable().CountAsync(
                     async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop);
                 terminal.Output.WriteLine(editedCount);
             }
-            else if (parsed.GetValue(failed) || !ulong.TryParse(given, out var one))
+            else if (parsed.GetValue(failed) || !ulong.TryParse(numberText, out var messageNumber))
                 throw new CommandFailure(ExitCode.Usage, "give either a number from 'ocf queue list', or --failed");
-            else if (!await EditAsync(one))
+            else if (!await EditAsync(messageNumber))
                 throw new CommandFailure(
                     ExitCode.NoSuchObject,
-                    $"the queue has no {(retries ? "failed " : "")}message {one}: see 'ocf queue list'");
+                    $"the queue has no {(isRetry ? "failed " : "")}message {messageNumber}: see 'ocf queue list'");
 
-            Task<bool> EditAsync(ulong each) => retries ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
+            Task<bool> EditAsync(ulong each) => isRetry ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
         }).With(failed);
     }
 
@@ -115,19 +118,19 @@ internal static class QueueCommand
             while (true)
             {
                 var message = await worker.TakeAsync(stop);
-                var exitCode = await HeldProgram.RunAsync(
+                var exitCode = await ExclusiveCommandRunner.RunAsync(
                     command, message.Token, worker.Connection, stop,
                     ("OCF_MESSAGE", message.Text), ("OCF_ATTEMPT", $"{message.Attempt}"));
                 if (exitCode != 0 && !stop.IsCancellationRequested)
                     terminal.Error.WriteLine(
                         $"attempt {message.Attempt} at message {message.Number} has ended with exit code {exitCode}");
                 if (exitCode == 0) await worker.FinishAsync(message, stop);
-                else await Task.Delay(Pause, stop);
+                else await Task.Delay(RetryDelay, stop);
             }
         }
-        catch (OutcomeUnknownException lost)
+        catch (OutcomeUnknownException fault)
         {
-            terminal.Error.WriteLine($"{lost.Message}; another worker may get the last message again");
+            terminal.Error.WriteLine($"{fault.Message}; another worker may get the last message again");
         }
     }
 }

@@ -28,45 +28,45 @@ internal static class StateCommand
         {
             ClientCommand.Create("get", "Print the value of an entry", [key], async (parsed, cluster, stop) =>
             {
-                var wanted = parsed.GetRequiredValue(key);
-                var entry = await cluster.State.GetAsync(wanted, stop)
-                    ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no entry '{wanted}'");
+                var name = parsed.GetRequiredValue(key);
+                var entry = await cluster.State.GetAsync(name, stop)
+                    ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no entry '{name}'");
                 terminal.Output.WriteLine(parsed.GetValue(revision) ? $"{entry.Revision} {entry.Value}" : entry.Value);
             }).With(revision),
-            Set(key),
-            Hold(),
+            CreateSetCommand(key),
+            CreateHoldCommand(),
             ClientCommand.Create("add", "Add to an integer, and print the sum", [key, amount],
                 async (parsed, cluster, stop) =>
                 {
                     var sum = await cluster.State.AddAsync(parsed.GetRequiredValue(key), parsed.GetValue(amount), stop);
                     terminal.Output.WriteLine(sum.ToString(CultureInfo.InvariantCulture));
                 }),
-            Remove(key, terminal),
+            CreateRemoveCommand(key, terminal),
             ClientCommand.Create("list", "Print all entries", [prefix], async (parsed, cluster, stop) =>
             {
                 var state = cluster.State;
-                var below = parsed.GetRequiredValue(prefix);
+                var keyPrefix = parsed.GetRequiredValue(prefix);
                 var entries = parsed.GetValue(known)
-                    ? await state.ListKnownAsync(below, stop)
-                    : await state.ListAsync(below, stop);
-                foreach (var entry in entries) terminal.Output.WriteLine(Text(entry));
-                var lacksOnlySlash = below + "/" == ClusterEntry.Prefix;
+                    ? await state.ListKnownAsync(keyPrefix, stop)
+                    : await state.ListAsync(keyPrefix, stop);
+                foreach (var entry in entries) terminal.Output.WriteLine(FormatEntry(entry));
+                var lacksOnlySlash = keyPrefix + "/" == ClusterEntry.Prefix;
                 if (!lacksOnlySlash || entries.Count > 0) return;
                 // The user meant the cluster's own entries. This call fails if the user may not read them.
                 await state.ListKnownAsync(AttributeName.Prefix, stop);
                 terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
             }).With(known),
-            Watch(prefix, terminal),
+            CreateWatchCommand(prefix, terminal),
         };
     }
 
-    private static Command Set(Argument<string> key)
+    private static Command CreateSetCommand(Argument<string> key)
     {
         var value = new Argument<string>("VALUE") { Description = "The value; bytes in base64" };
         var type = new Option<string>("--type") { Description = "What the value is (default: text)" };
         type.AcceptOnlyFromAmong("text", "integer", "bytes");
         var condition = new EntryCondition();
-        var timeToLive = TimeToLive();
+        var timeToLive = CreateTimeToLiveOption();
         return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
         {
             var name = parsed.GetRequiredValue(key);
@@ -87,7 +87,7 @@ internal static class StateCommand
         }).With(type, timeToLive, condition.Revision, condition.Value, condition.Absent);
     }
 
-    private static Option<TimeSpan?> TimeToLive() => new("--ttl")
+    private static Option<TimeSpan?> CreateTimeToLiveOption() => new("--ttl")
     {
         Description = "Remove it after this time, such as 30s or 2h, unless it is set again",
         HelpName = "TIME",
@@ -101,36 +101,37 @@ internal static class StateCommand
         },
     };
 
-    private static Command Hold()
+    private static Command CreateHoldCommand()
     {
         var key = new Argument<string>("KEY") { Description = "The whole key, which must not exist" };
         var value = new Argument<string>("VALUE") { Description = "A text" };
-        var program = HeldProgram.Argument("What to run meanwhile, after '--'");
+        var program = ExclusiveCommandRunner.Argument("What to run meanwhile, after '--'");
         var guard = new GuardOptions();
         const string description = "Make an entry that ends with a command, or with its node";
-        return ClientCommand.CreateVerdict(
+        return ClientCommand.CreateInterruptible(
             "hold", description, [key, value, program], guard.All, async (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(key);
                 await using var hold = await cluster.State.HoldAsync(name, parsed.GetRequiredValue(value), stop);
-                return await HeldProgram.RunAsync(
+                return await ExclusiveCommandRunner.RunAsync(
                     parsed.GetRequiredValue(program), guard.Read(parsed), $"the entry '{name}'", hold, stop);
             });
     }
 
-    private static Command Remove(Argument<string> key, Terminal terminal)
+    private static Command CreateRemoveCommand(Argument<string> key, Terminal terminal)
     {
-        var all = new Option<bool>("--prefix") { Description = "All entries that begin with KEY; prints their number" };
+        var byPrefix =
+            new Option<bool>("--prefix") { Description = "All entries that begin with KEY; prints their number" };
         const string description = "Remove an entry, or take it from the client that holds it";
         var condition = new EntryCondition();
         return ClientCommand.Create("remove", description, [key], async (parsed, cluster, stop) =>
         {
             var name = parsed.GetRequiredValue(key);
-            if (parsed.GetValue(all) && condition.CountGiven(parsed) > 0)
+            if (parsed.GetValue(byPrefix) && condition.CountConditions(parsed) > 0)
                 throw new CommandFailure(ExitCode.Usage, "a condition is for one entry; leave out --prefix");
-            if (parsed.GetValue(all)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
+            if (parsed.GetValue(byPrefix)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
             else await condition.WriteAsync(parsed, cluster.State, new StateWrite(name, null), timeToLive: null, stop);
-        }).With(all, condition.Revision, condition.Value);
+        }).With(byPrefix, condition.Revision, condition.Value);
     }
 
     private static async Task<int> RemoveAllAsync(Cluster cluster, string prefix, CancellationToken stop)
@@ -142,12 +143,12 @@ internal static class StateCommand
                 ExitCode.Usage,
                 $"'{prefix}' covers the cluster's own entries in {ClusterEntry.Prefix}; use another prefix");
         var entries = await cluster.State.ListAsync(prefix, stop);
-        foreach (var some in entries.Select(each => new StateWrite(each.Key, null)).Chunk(StateLimits.Parts))
-            await cluster.State.TryChangeAsync(new Dictionary<string, ulong>(), some, stop);
+        foreach (var batch in entries.Select(each => new StateWrite(each.Key, null)).Chunk(StateLimits.Parts))
+            await cluster.State.TryChangeAsync(new Dictionary<string, ulong>(), batch, stop);
         return entries.Count;
     }
 
-    private static Command Watch(Argument<string> prefix, Terminal terminal)
+    private static Command CreateWatchCommand(Argument<string> prefix, Terminal terminal)
     {
         var after = new Option<ulong?>("--after")
         {
@@ -156,18 +157,19 @@ internal static class StateCommand
         };
         var resync = new Option<bool>("--resync") { Description = "With --after: print all entries at a gap instead" };
         const string description = "Print all entries, and then each change with its revision";
-        return ClientCommand.CreateEndless("watch", description, [prefix], async (parsed, cluster, stop) =>
+        return ClientCommand.CreateLongRunning("watch", description, [prefix], async (parsed, cluster, stop) =>
         {
-            var below = parsed.GetRequiredValue(prefix);
-            var known = parsed.GetValue(after);
-            var hasBegun = known > 0;
-            var goesOn = known is null || parsed.GetValue(resync);
+            var keyPrefix = parsed.GetRequiredValue(prefix);
+            var knownRevision = parsed.GetValue(after);
+            var hasBegun = knownRevision > 0;
+            var continuesAfterGap = knownRevision is null || parsed.GetValue(resync);
             try
             {
-                await foreach (var update in cluster.State.WatchAsync(below, known ?? 0, goesOn, stop))
+                await foreach (var update in cluster.State
+                    .WatchAsync(keyPrefix, knownRevision ?? 0, continuesAfterGap, stop))
                 {
                     // A complete snapshot after the start means that changes were missed.
-                    Report(update, isGap: hasBegun && update.IsWhole, terminal);
+                    PrintUpdate(update, isGap: hasBegun && update.IsWhole, terminal);
                     hasBegun = true;
                 }
             }
@@ -180,16 +182,16 @@ internal static class StateCommand
         }).With(after, resync);
     }
 
-    private static void Report(StateUpdate update, bool isGap, Terminal terminal)
+    private static void PrintUpdate(StateUpdate update, bool isGap, Terminal terminal)
     {
         var revision = update.Revision.ToString(CultureInfo.InvariantCulture);
         if (isGap) terminal.Output.WriteLine($"{revision}: changes are missing; all entries follow");
-        foreach (var entry in update.Entries) terminal.Output.WriteLine($"{revision}: {Text(entry)}");
+        foreach (var entry in update.Entries) terminal.Output.WriteLine($"{revision}: {FormatEntry(entry)}");
         foreach (var key in update.Removed) terminal.Output.WriteLine($"{revision}: {key} is removed");
         terminal.Output.Flush();
     }
 
-    private static string Text(Entry entry)
+    private static string FormatEntry(Entry entry)
     {
         var typeNote = entry.Type == StateType.Text ? "" : $" ({entry.Type})".ToLowerInvariant();
         var holderNote = entry.Holder == "" ? "" : $" (held by a client on {entry.Holder})";

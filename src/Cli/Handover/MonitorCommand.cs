@@ -12,7 +12,7 @@ internal static class MonitorCommand
     public static Command Create(Terminal terminal)
     {
         var command = MonitorOptions.CreateCommand();
-        command.SetAction(parsed => ProcessImage.Replace([.. FindProgram(), .. OptionsOf(parsed)], terminal));
+        command.SetAction(parsed => ProcessImage.Replace([.. FindProgram(), .. ForwardedOptions(parsed)], terminal));
         return command;
     }
 
@@ -28,9 +28,9 @@ internal static class MonitorCommand
     }
 
     /// <summary>Rebuilds the options given to this command, as <c>--name</c> or <c>--name=value</c>.</summary>
-    private static IEnumerable<string> OptionsOf(ParseResult parsed) =>
-        from given in parsed.CommandResult.Children.OfType<OptionResult>()
-        where given is { Implicit: false, Option.Recursive: false }
-        from value in given.Tokens.Select(token => $"={token.Value}").DefaultIfEmpty("")
-        select given.Option.Name + value;
+    private static IEnumerable<string> ForwardedOptions(ParseResult parsed) =>
+        from option in parsed.CommandResult.Children.OfType<OptionResult>()
+        where option is { Implicit: false, Option.Recursive: false }
+        from value in option.Tokens.Select(token => $"={token.Value}").DefaultIfEmpty("")
+        select option.Option.Name + value;
 }

@@ -12,7 +12,7 @@ internal static class TestbedProgram
 
     /// <summary>Returns the testbed, or null if it is not installed. For commands that can work without it.</summary>
     /// <exception cref="TestbedNeeded">The testbed is installed, but this process is not the testbed.</exception>
-    public static ITestbed? IfInstalled(Terminal terminal) =>
+    public static ITestbed? GetIfInstalled(Terminal terminal) =>
         terminal.Testbed ?? (IsInstalled ? throw new TestbedNeeded() : null);
 
     /// <summary>Replaces this process with the testbed.</summary>

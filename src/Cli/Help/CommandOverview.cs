@@ -27,10 +27,10 @@ internal static class CommandOverview
     public static bool PrintsProse(string command) =>
         Sections.Any(section => section.PrintsProse && section.Commands.Contains(command));
 
-    /// <param name="program">The complete command tree.</param>
-    public static void Write(Command program, TextWriter output)
+    /// <param name="root">The complete command tree.</param>
+    public static void Write(Command root, TextWriter output)
     {
-        output.WriteLine(program.Description);
+        output.WriteLine(root.Description);
         output.WriteLine("\nUsage:");
         output.WriteLine("  ocf COMMAND [options]");
         output.WriteLine("  ocf help [COMMAND...]");
@@ -39,11 +39,11 @@ internal static class CommandOverview
         {
             output.WriteLine($"\n{section.Title}:");
             foreach (var name in section.Commands)
-                output.WriteLine($"  {name,-11}  {program.Subcommands.First(each => each.Name == name).Description}");
+                output.WriteLine($"  {name,-11}  {root.Subcommands.First(each => each.Name == name).Description}");
         }
 
         output.WriteLine("\nOptions:");
-        foreach (var option in program.Options)
+        foreach (var option in root.Options)
         {
             var aliases = option.Aliases.Where(alias => alias[0] == '-').Order(StringComparer.Ordinal);
             output.WriteLine($"  {string.Join(", ", aliases.Append(option.Name)),-14}  {option.Description}");

@@ -16,10 +16,10 @@ internal static class HelpWords
     {
         if (args is [Help, Help or Version]) return [];
         var command = tree;
-        foreach (var (place, word) in args.Index())
+        foreach (var (index, word) in args.Index())
         {
             if (word == Help && command is { Subcommands.Count: > 0, Arguments.Count: 0 })
-                return [.. args.Take(place), .. args.Skip(place + 1)];
+                return [.. args.Take(index), .. args.Skip(index + 1)];
             command = command.Subcommands.FirstOrDefault(each => each.Name == word);
             if (command is null) break;
         }

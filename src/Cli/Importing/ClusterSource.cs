@@ -17,7 +17,7 @@ internal static class ClusterSource
     /// <summary>
     /// Reads the named files and report folders. Each file is read only once, because one may be the standard input.
     /// </summary>
-    public static (string Path, string Text)[] Texts(IEnumerable<string> paths, Terminal terminal) =>
+    public static (string Path, string Text)[] ReadFiles(IEnumerable<string> paths, Terminal terminal) =>
     [
         .. paths.SelectMany(path => Directory.Exists(path)
             ? ReportFolder.Read(path, terminal)
@@ -30,23 +30,24 @@ internal static class ClusterSource
         foreach (var (index, line) in text.Split('\n').Index())
         {
             // U+FFFD stands for bytes that were not valid UTF-8. They are tolerated in comments.
-            var at = line.Split('#')[0].IndexOf('\uFFFD');
-            if (at >= 0)
+            var column = line.Split('#')[0].IndexOf('\uFFFD');
+            if (column >= 0)
                 throw new CommandFailure(
-                    ExitCode.Usage, $"{path}:{index + 1}:{at + 1}: this line {CibParser.NotUtf8}");
+                    ExitCode.Usage, $"{path}:{index + 1}:{column + 1}: this line {CibParser.NotUtf8Message}");
         }
 
         var bytes = System.Text.Encoding.UTF8.GetBytes(text);
-        if (!ClusterFileReader.IsMeant(bytes) && OfScenario(bytes, path, terminal) is { } cluster) return cluster;
+        if (!ClusterFileReader.IsMeant(bytes) && ReadScenarioCluster(bytes, path, terminal) is { } cluster)
+            return cluster;
         var read = ClusterFileReader.Read(bytes, path);
-        InputFiles.Show(read.Diagnostics, terminal);
+        InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
         return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
     }
 
     /// <summary>Imports a Pacemaker cluster, and prints to standard error what has no counterpart in Ocf.</summary>
     public static ImportedCluster Import(IReadOnlyList<(string Path, string Text)> files, Terminal terminal)
     {
-        var cib = CibFile.Among(files);
+        var cib = CibFile.SelectFrom(files);
         try
         {
             var imported = cib.Import();
@@ -59,7 +60,7 @@ internal static class ClusterSource
         }
         catch (XmlException fault)
         {
-            throw cib.Failure(fault);
+            throw cib.ToCommandFailure(fault);
         }
     }
 
@@ -67,10 +68,10 @@ internal static class ClusterSource
     /// Returns the cluster of a scenario, or null. A generated cluster needs the testbed. Standard input is never
     /// handed over to it, because it cannot be read twice.
     /// </summary>
-    private static ClusterConfiguration? OfScenario(byte[] bytes, string path, Terminal terminal)
+    private static ClusterConfiguration? ReadScenarioCluster(byte[] bytes, string path, Terminal terminal)
     {
         if (ClusterFileReader.ReadOfScenario(bytes) is { } cluster) return cluster;
-        var testbed = path == "-" ? terminal.Testbed : TestbedProgram.IfInstalled(terminal);
-        return testbed?.ClusterOf(bytes, path);
+        var testbed = path == "-" ? terminal.Testbed : TestbedProgram.GetIfInstalled(terminal);
+        return testbed?.ReadScenarioCluster(bytes, path);
     }
 }

@@ -17,7 +17,7 @@ internal static class ClusterText
         try
         {
             using var file = path == "-" ? null : File.OpenText(path);
-            var size = file?.BaseStream is { CanSeek: true } stream ? stream.Length : 0;
+            var fileSize = file?.BaseStream is { CanSeek: true } stream ? stream.Length : 0;
             var reader = file ?? terminal.Input;
             var text = new StringBuilder();
             var block = new char[InputFormat.HeadLength];
@@ -26,19 +26,19 @@ internal static class ClusterText
             var headLength = reader.ReadBlock(block);
             text.Append(block.AsSpan(0, headLength).TrimStart('\uFEFF'));
             if (isCluster) ForeignFormat.RefuseBinary(path, text.ToString());
-            while (Math.Max(size, text.Length) <= MaxLength)
+            while (Math.Max(fileSize, text.Length) <= MaxLength)
             {
                 var count = reader.Read(block);
                 if (count <= 0) break;
                 text.Append(block, 0, count);
             }
 
-            if (Math.Max(size, text.Length) > MaxLength)
+            if (Math.Max(fileSize, text.Length) > MaxLength)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{path} is too large: the limit is 64 MiB for a CIB, and 4 MiB for other files");
-            var whole = text.ToString();
-            if (isCluster) ForeignFormat.RefuseText(path, whole);
-            return whole;
+            var content = text.ToString();
+            if (isCluster) ForeignFormat.RefuseText(path, content);
+            return content;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

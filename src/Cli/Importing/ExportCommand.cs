@@ -29,7 +29,7 @@ internal static class ExportCommand
                     ExitCode.Usage, $"{path} has no watchdog or poison pill, so it needs no SBD"),
                 _ => export.Cib,
             });
-            foreach (var line in Remarks(export, text, parsed.GetValue(part) == "cib"))
+            foreach (var line in GetWarningsAndNotes(export, text, parsed.GetValue(part) == "cib"))
                 terminal.Error.WriteLine($"{path}: {line}");
             return ExitCode.Success;
         });
@@ -51,7 +51,7 @@ internal static class ExportCommand
         }
     }
 
-    private static IEnumerable<string> Remarks(ClusterExport export, string text, bool isCib)
+    private static IEnumerable<string> GetWarningsAndNotes(ClusterExport export, string text, bool isCib)
     {
         foreach (var warning in export.Warnings) yield return $"warning: {warning}";
         var source = new SourceText(fileName: "", text);

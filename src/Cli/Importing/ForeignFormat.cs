@@ -9,73 +9,75 @@ namespace Ocf.Cli;
 /// </summary>
 internal static partial class ForeignFormat
 {
-    private const string Query = InputFormat.Query;
-    private const string NoImport = "Ocf does not import it";
-    private const string Pcs = $"{Query}, as does 'pcs cluster cib cib.xml'";
-    private const string NoCib = "that software has no CIB, so write a cluster.yaml; if Pacemaker runs too, " + Query;
-    private const string Unpack = $"unpack it, and name its folder, or a cib.xml or pe-input file; or {Query}";
+    private const string QueryAdvice = InputFormat.QueryAdvice;
+    private const string NoImportAdvice = "Ocf does not import it";
+    private const string PcsQueryAdvice = $"{QueryAdvice}, as does 'pcs cluster cib cib.xml'";
+    private const string NoCibAdvice =
+        "that software has no CIB, so write a cluster.yaml; if Pacemaker runs too, " + QueryAdvice;
+    private const string UnpackAdvice =
+        $"unpack it, and name its folder, or a cib.xml or pe-input file; or {QueryAdvice}";
 
     /// <summary>
     /// The signatures of binary formats; the first match wins. Bytes that are not valid UTF-8 appear as U+FFFD.
     /// </summary>
-    private static readonly (string Pattern, string Name, string Remedy)[] Binary =
+    private static readonly (string Pattern, string Name, string Remedy)[] BinaryFormats =
     [
-        (@"\ABZh\d", "compressed with bzip2", Unpack),
-        (@"\A\x1f\uFFFD", "compressed with gzip", Unpack),
-        (@"\A\uFFFD7zXZ", "compressed with xz", Unpack),
-        (@"\A\(\uFFFD/\uFFFD", "compressed with zstd", Unpack),
-        (@"\APK\x03\x04", "a zip archive", Unpack),
-        (@"\0ustar", "a tar archive", Unpack),
-        (@"\A%PDF", "a PDF document", Query),
-        (@"\0", "not UTF-8 text", Query),
+        (@"\ABZh\d", "compressed with bzip2", UnpackAdvice),
+        (@"\A\x1f\uFFFD", "compressed with gzip", UnpackAdvice),
+        (@"\A\uFFFD7zXZ", "compressed with xz", UnpackAdvice),
+        (@"\A\(\uFFFD/\uFFFD", "compressed with zstd", UnpackAdvice),
+        (@"\APK\x03\x04", "a zip archive", UnpackAdvice),
+        (@"\0ustar", "a tar archive", UnpackAdvice),
+        (@"\A%PDF", "a PDF document", QueryAdvice),
+        (@"\0", "not UTF-8 text", QueryAdvice),
     ];
 
-    private static readonly (string Pattern, string Name, string Remedy)[] Xml =
+    private static readonly (string Pattern, string Name, string Remedy)[] XmlFormats =
     [
-        (@"<(crm_mon|pacemaker-result)\b", "the XML status of crm_mon or pcs", Query),
-        (@"<cluster[\s>]", "a cluster.conf of CMAN", NoCib),
-        (@"(?i)<html\b", "a web page", Query),
-        (@"<(resources|constraints|crm_config|nodes|status|primitive)[\s>]", "a part of a CIB", Query),
+        (@"<(crm_mon|pacemaker-result)\b", "the XML status of crm_mon or pcs", QueryAdvice),
+        (@"<cluster[\s>]", "a cluster.conf of CMAN", NoCibAdvice),
+        (@"(?i)<html\b", "a web page", QueryAdvice),
+        (@"<(resources|constraints|crm_config|nodes|status|primitive)[\s>]", "a part of a CIB", QueryAdvice),
     ];
 
     /// <summary>The files of other cluster managers for whose users the manual has a page.</summary>
-    private static readonly (string Pattern, string Name, string Remedy)[] Managers =
+    private static readonly (string Pattern, string Name, string Remedy)[] OtherManagerFormats =
     [
         (@"^[ \t]*(vrrp_instance|vrrp_script|vrrp_sync_group|global_defs|virtual_server)\b[^{\n]*\s*\{",
-            "a keepalived.conf", $"{NoImport}; docs/start/from-keepalived.md shows what to write instead"),
+            "a keepalived.conf", $"{NoImportAdvice}; docs/start/from-keepalived.md shows what to write instead"),
         (@"\A(?=[\s\S]*^(scope|restapi):)(?=[\s\S]*^(postgresql|bootstrap):)",
-            "a patroni.yml", $"{NoImport}; docs/operate/from-patroni.md shows how to move the database"),
+            "a patroni.yml", $"{NoImportAdvice}; docs/operate/from-patroni.md shows how to move the database"),
     ];
 
-    private static readonly (string Pattern, string Name, string Remedy)[] Texts =
+    private static readonly (string Pattern, string Name, string Remedy)[] TextFormats =
     [
-        .. Managers,
-        (@"^[ \t]*<cib[\s>]", "a CIB with other text before it", $"remove that text; {Query}"),
+        .. OtherManagerFormats,
+        (@"^[ \t]*<cib[\s>]", "a CIB with other text before it", $"remove that text; {QueryAdvice}"),
         (@"^[ \t*]*(Current DC:|Cluster Summary:|Online: \[)|\((ocf|stonith):\S+\):\s",
-            "the status that crm_mon, 'crm status' or 'pcs status' prints", Query),
+            "the status that crm_mon, 'crm status' or 'pcs status' prints", QueryAdvice),
         (@"^[ \t]*(\S.*[#$] )?(sudo )?pcs (-f \S+ )?(resource|stonith|constraint|property|cluster) ",
-            "a list of pcs commands that create nothing", Pcs),
-        (@"""(primitives|cluster_name)""\s*:", "the JSON output of pcs", Pcs),
-        (@"^[ \t]*(auto_failback|deadtime|keepalive|ucast|bcast)[ \t]+\w", "an ha.cf of Heartbeat", NoCib),
-        (@"^[\w.-]+[ \t]+(\d+(\.\d+){3}|([\w.\\-]+\s+)*\w+::)", "a haresources file of Heartbeat", NoCib),
-        (@"^[ \t]*resource \S+\s*\{", "a configuration of DRBD", Query),
-        (@"(pacemaker-\w+|pengine|crmd|corosync) ?\[\d+\]", "a log", Query),
-        (@"\A\s*\z", "empty", Query),
+            "a list of pcs commands that create nothing", PcsQueryAdvice),
+        (@"""(primitives|cluster_name)""\s*:", "the JSON output of pcs", PcsQueryAdvice),
+        (@"^[ \t]*(auto_failback|deadtime|keepalive|ucast|bcast)[ \t]+\w", "an ha.cf of Heartbeat", NoCibAdvice),
+        (@"^[\w.-]+[ \t]+(\d+(\.\d+){3}|([\w.\\-]+\s+)*\w+::)", "a haresources file of Heartbeat", NoCibAdvice),
+        (@"^[ \t]*resource \S+\s*\{", "a configuration of DRBD", QueryAdvice),
+        (@"(pacemaker-\w+|pengine|crmd|corosync) ?\[\d+\]", "a log", QueryAdvice),
+        (@"\A\s*\z", "empty", QueryAdvice),
     ];
 
     /// <exception cref="CommandFailure">The beginning of the file is not text.</exception>
-    public static void RefuseBinary(string path, string head) => Refuse(path, Describe(Binary, head));
+    public static void RefuseBinary(string path, string head) => Refuse(path, Describe(BinaryFormats, head));
 
     /// <exception cref="CommandFailure">The text is in a format that is known, and is not read.</exception>
     public static void RefuseText(string path, string text)
     {
         var content = InputFormat.HeadWithoutComments(text);
-        Refuse(path, InputFormat.Of(text) switch
+        Refuse(path, InputFormat.Detect(text) switch
         {
-            InputKind.Xml when !CibRoot().IsMatch(content) => Describe(Xml, content),
+            InputKind.Xml when !CibRoot().IsMatch(content) => Describe(XmlFormats, content),
             // A file that has only comments must not be called empty.
             InputKind.Unknown when string.IsNullOrWhiteSpace(content) && !string.IsNullOrWhiteSpace(text) => null,
-            InputKind.Unknown => Describe(Texts, content),
+            InputKind.Unknown => Describe(TextFormats, content),
             _ => null,
         });
     }
@@ -87,14 +89,14 @@ internal static partial class ForeignFormat
     public static void PointToManual(string path, byte[] bytes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(bytes);
-        if (Describe(Managers, InputFormat.HeadWithoutComments(text)) is { } found
-            && InputFormat.Of(text) == InputKind.Unknown)
-            terminal.Error.WriteLine($"{path} is {found}");
+        if (Describe(OtherManagerFormats, InputFormat.HeadWithoutComments(text)) is { } description
+            && InputFormat.Detect(text) == InputKind.Unknown)
+            terminal.Error.WriteLine($"{path} is {description}");
     }
 
-    public static bool IsOfAnotherManager(string content) => Describe(Managers, content) is not null;
+    public static bool IsOfAnotherManager(string content) => Describe(OtherManagerFormats, content) is not null;
 
-    public static bool IsKnown(string content) => Describe(Texts, content) is not null;
+    public static bool IsKnown(string content) => Describe(TextFormats, content) is not null;
 
     private static void Refuse(string path, string? description)
     {

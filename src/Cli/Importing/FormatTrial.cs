@@ -7,11 +7,11 @@ namespace Ocf.Cli;
 
 /// <summary>The result of reading a text in one format, by which <see cref="InputFormat"/> compares formats.</summary>
 /// <param name="IsParsed">Whether the reader found no mistake, and found something that configures a cluster.</param>
-/// <param name="Resources">
+/// <param name="ResourceCount">
 /// How many resources the reader found or, after a mistake, how many the text seems to define. The readers of scripts
 /// accept almost any text, so without this count one stray command would beat a whole configuration with a typo.
 /// </param>
-internal readonly partial record struct FormatTrial(bool IsParsed, int Resources)
+internal readonly partial record struct FormatTrial(bool IsParsed, int ResourceCount)
 {
     private static readonly string[] YamlKeys = ["key-file", "nodes", "cluster", "ocf", "steps"];
 
@@ -38,9 +38,9 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
 
     public static bool HasPrimitive(string text) => CrmResource().IsMatch(text);
 
-    public static FormatTrial OfBrokenXml(string text) => new(IsParsed: false, XmlResource().Count(text));
+    public static FormatTrial ForBrokenXml(string text) => new(IsParsed: false, XmlResource().Count(text));
 
-    public static FormatTrial OfYaml(string text)
+    public static FormatTrial ParseAsYaml(string text)
     {
         var source = new SourceText(fileName: "", text);
         var isParsed = YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file
@@ -48,39 +48,42 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
         return new(isParsed, YamlResource().Count(text));
     }
 
-    public static FormatTrial OfPcsConfig(string text) => OfText(text, PcsConfig.Read, PrintedResource());
+    public static FormatTrial ParseAsPcsConfig(string text) =>
+        ParseWithConverter(text, PcsConfig.Read, PcsConfigResource());
 
-    public static FormatTrial OfPcsScript(string text) => OfText(text, PcsScript.Read, PcsResource());
+    public static FormatTrial ParseAsPcsScript(string text) =>
+        ParseWithConverter(text, PcsScript.Read, PcsScriptResource());
 
-    public static FormatTrial OfCrm(string text) => OfText(text, CrmText.Read, CrmResource());
+    public static FormatTrial ParseAsCrm(string text) => ParseWithConverter(text, CrmText.Read, CrmResource());
 
-    public static FormatTrial OfCorosync(string text)
+    public static FormatTrial ParseAsCorosync(string text)
     {
         var sections = new CorosyncFile(name: "", text).Sections;
         // The first section holds whatever stands outside all braces, which is nothing in a real corosync.conf.
-        var hasTextOutside = sections[0].Values.Count > 0 || sections[0].Skipped.Count > 0;
-        return new(!hasTextOutside, Resources: 0);
+        var hasTextOutside = sections[0].Values.Count > 0 || sections[0].SkippedLines.Count > 0;
+        return new(!hasTextOutside, ResourceCount: 0);
     }
 
-    public static FormatTrial OfSbd(string text) => new(text.Split('\n').All(SbdLine().IsMatch), Resources: 0);
+    public static FormatTrial ParseAsSbd(string text) => new(text.Split('\n').All(SbdLine().IsMatch), ResourceCount: 0);
 
-    public static FormatTrial OfBooth(string text)
+    public static FormatTrial ParseAsBooth(string text)
     {
         var file = new BoothFile(text);
-        var settings = file.Others.Concat(file.Tickets.SelectMany(ticket => ticket.Options));
-        return new(settings.All(setting => setting.Key != ""), Resources: 0);
+        var settings = file.GlobalSettings.Concat(file.Tickets.SelectMany(ticket => ticket.Options));
+        return new(settings.All(setting => setting.Key != ""), ResourceCount: 0);
     }
 
-    private static FormatTrial OfText(string text, Func<string, CorosyncFile?, CibText> read, Regex resource)
+    private static FormatTrial ParseWithConverter(
+        string text, Func<string, CorosyncFile?, CibText> read, Regex resourcePattern)
     {
         try
         {
             var cib = read(text, null);
-            return new(!cib.IsPart || XmlSetting().IsMatch(cib.Xml), XmlResource().Count(cib.Xml));
+            return new(!cib.IsPartial || XmlSetting().IsMatch(cib.Xml), XmlResource().Count(cib.Xml));
         }
         catch (CibFault)
         {
-            return new(IsParsed: false, resource.Count(text));
+            return new(IsParsed: false, resourcePattern.Count(text));
         }
     }
 
@@ -94,10 +97,10 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
     private static partial Regex YamlResource();
 
     [GeneratedRegex(@"\bResource: \S+\s+\(class=")]
-    private static partial Regex PrintedResource();
+    private static partial Regex PcsConfigResource();
 
     [GeneratedRegex(@"\b(resource|stonith) +create\s")]
-    private static partial Regex PcsResource();
+    private static partial Regex PcsScriptResource();
 
     [GeneratedRegex(@"\bprimitive\s+[\w.-]+\s")]
     private static partial Regex CrmResource();

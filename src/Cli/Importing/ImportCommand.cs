@@ -14,22 +14,23 @@ internal static class ImportCommand
                 + "or a crm_report folder; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
-        var keep = new Option<bool>("--keep-pacemaker")
+        var keepPacemaker = new Option<bool>("--keep-pacemaker")
         {
             Description = "Replace only Corosync: leave resources and fencing to Pacemaker",
         };
-        var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files, keep };
+        var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files, keepPacemaker };
         command.SetAction(parsed =>
         {
-            var cluster = ClusterSource.Import(ClusterSource.Texts(parsed.GetValue(files) ?? [], terminal), terminal);
-            var text = parsed.GetValue(keep)
-                ? ImportedFile.UnderPacemaker(cluster, terminal)
-                : ImportedFile.Of(cluster);
+            var cluster =
+                ClusterSource.Import(ClusterSource.ReadFiles(parsed.GetValue(files) ?? [], terminal), terminal);
+            var text = parsed.GetValue(keepPacemaker)
+                ? ImportedFile.WriteForCorosyncOnly(cluster, terminal)
+                : ImportedFile.Write(cluster);
             terminal.Output.Write(text);
             // Validate the result, so that the administrator learns now what to fix by hand, not when the node starts.
-            var again = ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
-            InputFiles.Show(again.Diagnostics, terminal);
-            return again.Value is null ? ExitCode.BadConfiguration : ExitCode.Success;
+            var validation = ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
+            InputFiles.PrintDiagnostics(validation.Diagnostics, terminal);
+            return validation.Value is null ? ExitCode.BadConfiguration : ExitCode.Success;
         });
         return command;
     }

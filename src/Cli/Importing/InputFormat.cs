@@ -13,83 +13,88 @@ internal static partial class InputFormat
     /// <summary>How many characters at the beginning of a text are searched for signs of a format.</summary>
     public const int HeadLength = 64 << 10;
 
-    public const string Query = "'cibadmin --query > cib.xml' on a node saves the CIB";
+    public const string QueryAdvice = "'cibadmin --query > cib.xml' on a node saves the CIB";
 
     private const string XmlCommentPattern = @"<!--[\s\S]*?(-->|\z)";
 
-    public static InputKind Of(string text)
+    public static InputKind Detect(string text)
     {
         // A CIB can have 64 MiB, so XML is parsed only up to its root element.
-        if (FormatTrial.HasKnownXmlRoot(Paste.Xml(Head(text)))) return InputKind.Xml;
-        var candidates = Candidates(text.Length > CibText.MaxLength ? Head(text) : text).ToList();
+        if (FormatTrial.HasKnownXmlRoot(PastedText.ExtractXml(Head(text)))) return InputKind.Xml;
+        var candidates = FindCandidates(text.Length > CibText.MaxLength ? Head(text) : text).ToList();
         if (candidates.Count <= 1) return candidates is [var only] ? only.Kind : InputKind.Unknown;
 
-        var trials = candidates.ConvertAll(each => (each.Kind, ReadsComments: each.ReadsComments, Result: each.Try()));
+        var results =
+            candidates.ConvertAll(each => (each.Kind, ReadsComments: each.TreatsHashAsPrompt, Result: each.Parse()));
         // The YAML parser accounts for every line, whereas the readers of scripts skip what they do not know.
-        if (trials.Exists(each => each is { Kind: InputKind.Yaml, Result.IsParsed: true })) return InputKind.Yaml;
+        if (results.Exists(each => each is { Kind: InputKind.Yaml, Result.IsParsed: true })) return InputKind.Yaml;
         // Read '#' as a shell prompt only if no other candidate shows that it begins a comment.
-        if (trials.Exists(each => !each.ReadsComments && HasComments(each.Kind, each.Result)))
-            trials.RemoveAll(each => each.ReadsComments);
-        return trials.MaxBy(each => (each.Result.Resources, each.Result.IsParsed)).Kind;
+        if (results.Exists(each => !each.ReadsComments && TreatsHashAsComment(each.Kind, each.Result)))
+            results.RemoveAll(each => each.ReadsComments);
+        return results.MaxBy(each => (each.Result.ResourceCount, each.Result.IsParsed)).Kind;
     }
 
     /// <summary>
     /// Returns whether to read the text as a cluster file. That includes text of unknown format, which then gets a
     /// cluster file's errors.
     /// </summary>
-    public static bool MayBeYaml(string text) => Of(text) is InputKind.Yaml or InputKind.Unknown;
+    public static bool MayBeYaml(string text) => Detect(text) is InputKind.Yaml or InputKind.Unknown;
 
     /// <summary>Returns the first file of this kind, with pasted shell prompts removed, or null.</summary>
-    public static (string Path, string Text)? Find(IEnumerable<(string Path, string Text)> files, InputKind kind) =>
-        files.FirstOrDefault(file => Of(file.Text) == kind) is { Path: not null } found
-            ? (found.Path, Paste.WithoutPrompts(found.Text))
+    public static (string Path, string Text)? FindFileOfKind(
+        IEnumerable<(string Path, string Text)> files, InputKind kind) =>
+        files.FirstOrDefault(file => Detect(file.Text) == kind) is { Path: not null } found
+            ? (found.Path, PastedText.WithoutPrompts(found.Text))
             : null;
 
     public static string Head(string text) => text[..Math.Min(text.Length, HeadLength)];
 
     public static string HeadWithoutComments(string text) =>
-        Comment().Replace(string.Join('\n', Paste.Lines(Head(text))), "");
+        Comment().Replace(string.Join('\n', PastedText.Lines(Head(text))), "");
 
     /// <summary>Lists the formats of which the text shows a sign. Of two equally good ones the first wins.</summary>
-    private static IEnumerable<Candidate> Candidates(string text)
+    private static IEnumerable<Candidate> FindCandidates(string text)
     {
         var content = HeadWithoutComments(text);
-        var output = Paste.WithoutPrompts(content);
-        var beginsWithTag = Paste.Xml(Head(text)).AsSpan().TrimStart() is ['<', ..];
-        if (beginsWithTag) yield return new(InputKind.Xml, () => FormatTrial.OfBrokenXml(content));
-        if (YamlKey().IsMatch(content)) yield return new(InputKind.Yaml, () => FormatTrial.OfYaml(text));
+        var withoutPrompts = PastedText.WithoutPrompts(content);
+        var beginsWithTag = PastedText.ExtractXml(Head(text)).AsSpan().TrimStart() is ['<', ..];
+        if (beginsWithTag) yield return new(InputKind.Xml, () => FormatTrial.ForBrokenXml(content));
+        if (YamlKey().IsMatch(content)) yield return new(InputKind.Yaml, () => FormatTrial.ParseAsYaml(text));
         if (ForeignFormat.IsOfAnotherManager(content)) yield return new(InputKind.Unknown, () => default);
-        var isWholeOutput = PcsConfig.IsWhole(output);
-        if (isWholeOutput) yield return new(InputKind.PcsConfig, () => FormatTrial.OfPcsConfig(text));
+        var isWholeOutput = PcsConfig.IsCompleteOutput(withoutPrompts);
+        if (isWholeOutput) yield return new(InputKind.PcsConfig, () => FormatTrial.ParseAsPcsConfig(text));
 
         // Search the whole text, because an installation script may do much else before it sets up the cluster.
         var script = beginsWithTag ? XmlComment().Replace(text, "") : text;
-        var isPcsScript = PcsScript.Recognizes(script, orCommented: false);
-        if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatTrial.OfPcsScript(text));
+        var isPcsScript = PcsScript.Recognizes(script, includeCommented: false);
+        if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatTrial.ParseAsPcsScript(text));
         // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf.
         var isCrmText = CrmText.Recognizes(content)
             && (FormatTrial.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
-        if (isCrmText || CrmScript.Recognizes(script)) yield return new(InputKind.Crm, () => FormatTrial.OfCrm(text));
+        if (isCrmText || CrmScript.Recognizes(script))
+            yield return new(InputKind.Crm, () => FormatTrial.ParseAsCrm(text));
 
-        if (CorosyncSection().IsMatch(output))
-            yield return new(InputKind.Corosync, () => FormatTrial.OfCorosync(output));
-        if (SbdVariable().IsMatch(output)) yield return new(InputKind.Sbd, () => FormatTrial.OfSbd(output));
-        if (BoothKey().IsMatch(output)) yield return new(InputKind.Booth, () => FormatTrial.OfBooth(output));
-        if (!isPcsScript && PcsScript.Recognizes(script, orCommented: true))
-            yield return new(InputKind.PcsScript, () => FormatTrial.OfPcsScript(text), ReadsComments: true);
-        if (!isWholeOutput && PcsConfig.IsPart(output))
-            yield return new(InputKind.PcsConfig, () => FormatTrial.OfPcsConfig(text));
+        if (CorosyncSection().IsMatch(withoutPrompts))
+            yield return new(InputKind.Corosync, () => FormatTrial.ParseAsCorosync(withoutPrompts));
+        if (SbdVariable().IsMatch(withoutPrompts))
+            yield return new(InputKind.Sbd, () => FormatTrial.ParseAsSbd(withoutPrompts));
+        if (BoothKey().IsMatch(withoutPrompts))
+            yield return new(InputKind.Booth, () => FormatTrial.ParseAsBooth(withoutPrompts));
+        if (!isPcsScript && PcsScript.Recognizes(script, includeCommented: true))
+            yield return new(InputKind.PcsScript, () => FormatTrial.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
+        if (!isWholeOutput && PcsConfig.IsPartialOutput(withoutPrompts))
+            yield return new(InputKind.PcsConfig, () => FormatTrial.ParseAsPcsConfig(text));
     }
 
     /// <summary>
     /// Whether a trial shows that lines with '#' are comments, and not the commands of a guide. Guides quote the output
     /// of pcs and parts of Corosync's files, and their prose may begin like a statement of crm.
     /// </summary>
-    private static bool HasComments(InputKind kind, FormatTrial trial) => kind switch
+    private static bool TreatsHashAsComment(InputKind kind, FormatTrial result) => kind switch
     {
         InputKind.Yaml or InputKind.Unknown => true,
         InputKind.PcsConfig => false,
-        _ => trial.IsParsed || trial.Resources > 0,
+        _ => result.IsParsed || result.ResourceCount > 0,
     };
 
     [GeneratedRegex(XmlCommentPattern)]
@@ -111,10 +116,10 @@ internal static partial class InputFormat
     [GeneratedRegex(@"^[ \t]*(site|arbitrator)[ \t]*=", RegexOptions.Multiline)]
     private static partial Regex BoothKey();
 
-    /// <param name="ReadsComments">
+    /// <param name="TreatsHashAsPrompt">
     /// Whether this candidate treats a leading '#' as a shell prompt, and the rest of the line as a command.
     /// </param>
-    private sealed record Candidate(InputKind Kind, Func<FormatTrial> Try, bool ReadsComments = false);
+    private sealed record Candidate(InputKind Kind, Func<FormatTrial> Parse, bool TreatsHashAsPrompt = false);
 }
 
 /// <summary>The file formats that <see cref="InputFormat"/> tells apart.</summary>

@@ -18,13 +18,13 @@ internal static partial class ReportFolder
     /// <summary>Reads the newest CIB and its companion files, and lists the chosen files on standard error.</summary>
     public static List<(string Path, string Text)> Read(string folder, Terminal terminal)
     {
-        var found = Search(folder);
-        var cib = NewestCib(folder, Texts("cib.xml"));
+        var pathsByName = FindFilesByName(folder);
+        var cib = FindNewestCib(folder, ReadCopies("cib.xml"));
         var files = new List<(string Path, string Text)> { (cib, ClusterText.Read(cib, terminal)) };
         foreach (var (name, kind) in Companions)
         {
             // Prefer the copy that is nearest to the CIB in the folder tree, which is that of the same node.
-            var copies = Texts(name).Where(each => InputFormat.Of(each.Text) == kind)
+            var copies = ReadCopies(name).Where(each => InputFormat.Detect(each.Text) == kind)
                 .OrderByDescending(each => each.Path.AsSpan().CommonPrefixLength(cib)).ToList();
             files.AddRange(copies.Take(1));
             foreach (var (other, _) in copies.Where(each => each.Text != copies[0].Text))
@@ -34,37 +34,41 @@ internal static partial class ReportFolder
         terminal.Error.WriteLine($"{folder}: note: reading {string.Join(", ", files.Select(each => each.Path))}");
         return files;
 
-        IEnumerable<(string Path, string Text)> Texts(string name) => found[name].Count() > MaxCopies
+        IEnumerable<(string Path, string Text)> ReadCopies(string name) => pathsByName[name].Count() > MaxCopies
             ? throw Refusal($"{folder} has more than {MaxCopies} of {name}; name the folder of one report")
-            : found[name].Select(path => (path, ClusterText.Read(path, terminal, isCluster: false)));
+            : pathsByName[name].Select(path => (path, ClusterText.Read(path, terminal, isCluster: false)));
     }
 
     /// <summary>
     /// Returns the path of the newest CIB. A node that was down has an outdated one, or an error message in its place.
     /// </summary>
-    private static string NewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
+    private static string FindNewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
     {
         // CIBs are ranked by Pacemaker's three version counters. On a tie, that of the coordinator (DC) wins.
         var cibs = (
             from copy in copies
-            where InputFormat.Of(copy.Text) == InputKind.Xml
-            let root = Root().Match(copy.Text).Value
-            let clusterName = ValueIn(ClusterName().Match(copy.Text).Value, "value")
+            where InputFormat.Detect(copy.Text) == InputKind.Xml
+            let root = CibRootTag().Match(copy.Text).Value
+            let clusterName = AttributeValue(ClusterNameTag().Match(copy.Text).Value, "value")
             let rank = (
-                Number(root, "admin_epoch"),
-                Number(root, "epoch"),
-                Number(root, "num_updates"),
+                NumericAttribute(root, "admin_epoch"),
+                NumericAttribute(root, "epoch"),
+                NumericAttribute(root, "num_updates"),
                 File.Exists(Path.Join(Path.GetDirectoryName(copy.Path), "DC")))
             select (copy.Path, Cluster: clusterName, Rank: rank)).ToList();
-        if (cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList() is [var a, var b, ..])
-            throw Refusal($"{a.Path} and {b.Path} are of different clusters; name the folder of one");
+        if (cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList() is [var first, var second,
+            ..])
+            throw Refusal($"{first.Path} and {second.Path} are of different clusters; name the folder of one");
         return cibs is []
-            ? throw Refusal($"{folder} is a directory without a cib.xml; name the files in it, or {InputFormat.Query}")
+            ? throw Refusal(
+                $"{folder} is a directory without a cib.xml; name the files in it, or {InputFormat.QueryAdvice}")
             : cibs.MaxBy(each => each.Rank).Path;
 
-        static long Number(string tag, string name) => Pacemaker.CibElement.NumberIn(ValueIn(tag, name));
+        static long NumericAttribute(string tag, string name) =>
+            Pacemaker.CibElement.ParseNumber(AttributeValue(tag, name));
 
-        static string ValueIn(string tag, string name) => Regex.Match(tag, $"\\s{name}=[\"']([^\"']*)").Groups[1].Value;
+        static string AttributeValue(string tag, string name) =>
+            Regex.Match(tag, $"\\s{name}=[\"']([^\"']*)").Groups[1].Value;
     }
 
     /// <summary>
@@ -72,18 +76,19 @@ internal static partial class ReportFolder
     /// machine, so only a report's own kind of link is followed: to the same name one folder up. Files without a length
     /// are skipped, because a pipe or a device would block.
     /// </summary>
-    private static ILookup<string, string> Search(string folder)
+    private static ILookup<string, string> FindFilesByName(string folder)
     {
         var options = new EnumerationOptions
         {
             RecurseSubdirectories = true, MaxRecursionDepth = MaxDepth, AttributesToSkip = FileAttributes.ReparsePoint,
         };
-        var all = Directory.EnumerateFiles(folder, "*", options).Take(MaxEntries + 1).ToList();
-        if (all.Count > MaxEntries) throw Refusal($"{folder} has more than {MaxEntries} files; name those to be read");
+        var allFiles = Directory.EnumerateFiles(folder, "*", options).Take(MaxEntries + 1).ToList();
+        if (allFiles.Count > MaxEntries)
+            throw Refusal($"{folder} has more than {MaxEntries} files; name those to be read");
         string[] names = ["cib.xml", .. Companions.Select(each => each.Name)];
-        var shared = names.Where(name => new FileInfo(Path.Join(folder, name)).LinkTarget == $"../{name}")
+        var linkTargets = names.Where(name => new FileInfo(Path.Join(folder, name)).LinkTarget == $"../{name}")
             .Select(name => Path.Join(folder, "..", name));
-        return all.Concat(shared)
+        return allFiles.Concat(linkTargets)
             .Where(path => names.Contains(Path.GetFileName(path))
                 && new FileInfo(path) is { Exists: true, LinkTarget: null, Length: > 0 })
             .Order(StringComparer.Ordinal).ToLookup(path => Path.GetFileName(path));
@@ -92,8 +97,8 @@ internal static partial class ReportFolder
     private static CommandFailure Refusal(string message) => new(ExitCode.Usage, message);
 
     [GeneratedRegex(@"<cib\s[^>]*")]
-    private static partial Regex Root();
+    private static partial Regex CibRootTag();
 
     [GeneratedRegex(@"<nvpair\s[^<>]*name=.cluster-name[""'][^>]*")]
-    private static partial Regex ClusterName();
+    private static partial Regex ClusterNameTag();
 }

@@ -15,19 +15,20 @@ internal static class DeadlockText
     /// </param>
     public static IEnumerable<string> Explain(LockList earlier, LockList later, LockList victims)
     {
-        var lasting = later with { Entries = [.. later.Entries.IntersectBy(earlier.Entries.Select(StateOf), StateOf)] };
-        var cycles = FindCycles(lasting.Entries).ToArray();
+        var stable =
+            later with { Entries = [.. later.Entries.IntersectBy(earlier.Entries.Select(IdentityOf), IdentityOf)] };
+        var cycles = FindCycles(stable.Entries).ToArray();
         if (cycles.Length == 0) yield return "No clients wait for each other now.";
         foreach (var cycle in cycles)
         {
             yield return "These requests wait for each other until one of the clients releases a lock:";
             foreach (var entry in cycle)
-                yield return $"  {LockText.NameOf(entry)} has waited {Words.Span(entry.Waits)} for "
-                    + $"'{LockText.PathOf(entry)}', because {LockText.Why(entry, lasting)}.";
+                yield return $"  {LockText.NameOf(entry)} has waited {HumanFormat.Duration(entry.Waits)} for "
+                    + $"'{LockText.PathOf(entry)}', because {LockText.DescribeWaitReason(entry, stable)}.";
         }
 
         foreach (var victim in victims.Entries.OrderByDescending(each => each.Waits))
-            yield return $"{Words.Span(victim.Waits)} ago transaction {victim.Owner} of {LockText.NameOf(victim)} was "
+            yield return $"{HumanFormat.Duration(victim.Waits)} ago transaction {victim.Owner} of {LockText.NameOf(victim)} was "
                 + $"refused '{LockText.PathOf(victim)}', because these waited for each other: {victim.Cycle}.";
     }
 
@@ -35,17 +36,17 @@ internal static class DeadlockText
     private static IEnumerable<List<LockEntry>> FindCycles(IReadOnlyList<LockEntry> entries)
     {
         var byName = entries.ToLookup(entry => entry.Name);
-        var waits = entries.Where(entry => entry.Wanted is not null).ToLookup(PartyOf);
+        var waitingByParty = entries.Where(entry => entry.Wanted is not null).ToLookup(PartyOf);
 
         // The edges of the graph. A request waits for the requests of each party whose lock blocks it, and for those
         // that are ahead of it in the queue. An orphan has no client, so it waits for nothing.
-        IEnumerable<LockEntry> Awaited(LockEntry entry)
+        IEnumerable<LockEntry> RequestsBlocking(LockEntry entry)
         {
             foreach (var other in byName[entry.Name])
             {
                 if (other.Blocks(entry) && !other.IsOrphan)
                 {
-                    foreach (var request in waits[PartyOf(other)]) yield return request;
+                    foreach (var request in waitingByParty[PartyOf(other)]) yield return request;
                 }
                 else if (IsAhead(other, entry))
                 {
@@ -55,13 +56,13 @@ internal static class DeadlockText
         }
 
         var seen = new HashSet<LockEntry>();
-        foreach (var start in waits.SelectMany(party => party))
+        foreach (var start in waitingByParty.SelectMany(party => party))
         {
             if (!seen.Add(start)) continue;
             List<LockEntry> path = [start];
             while (path is [.., var last])
             {
-                if (Awaited(last).FirstOrDefault(each => !seen.Contains(each)) is { } next)
+                if (RequestsBlocking(last).FirstOrDefault(each => !seen.Contains(each)) is { } next)
                 {
                     seen.Add(next);
                     path.Add(next);
@@ -69,7 +70,8 @@ internal static class DeadlockText
                 }
 
                 // No unvisited request is left. An edge back into the current path closes a cycle.
-                if (Awaited(last).FirstOrDefault(path.Contains) is { } again) yield return path[path.IndexOf(again)..];
+                if (RequestsBlocking(last).FirstOrDefault(path.Contains) is { } cycleStart)
+                    yield return path[path.IndexOf(cycleStart)..];
                 path.RemoveAt(path.Count - 1);
             }
         }
@@ -86,5 +88,5 @@ internal static class DeadlockText
     /// <summary>Returns who holds or waits: the entry's transaction, or its client if it names none.</summary>
     private static string PartyOf(LockEntry entry) => entry.Owner == "" ? LockText.NameOf(entry) : entry.Owner;
 
-    private static object StateOf(LockEntry entry) => (entry.Node, entry.Number, entry.Token, entry.Wanted);
+    private static object IdentityOf(LockEntry entry) => (entry.Node, entry.Number, entry.Token, entry.Wanted);
 }

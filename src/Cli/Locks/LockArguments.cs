@@ -8,21 +8,21 @@ namespace Ocf.Cli;
 /// <summary>The names of locks and lockspaces on the command line.</summary>
 internal static class LockArguments
 {
-    public static Argument<string> Name(string description) => new("LOCK")
+    public static Argument<string> NameArgument(string description) => new("LOCK")
     {
-        Description = description, Validators = { result => Check(result, "lock", LockLimits.Name) },
+        Description = description, Validators = { result => ValidateLength(result, "lock", LockLimits.Name) },
     };
 
-    public static Option<string> Space(string description) => new("--space")
+    public static Option<string> SpaceOption(string description) => new("--space")
     {
         Description = description,
         HelpName = "NAME",
-        Validators = { result => Check(result, "lockspace", LockLimits.Space) },
+        Validators = { result => ValidateLength(result, "lockspace", LockLimits.Space) },
     };
 
-    private static void Check(SymbolResult result, string what, int most)
+    private static void ValidateLength(SymbolResult result, string kind, int maxBytes)
     {
-        if (result.Tokens.Any(token => token.Value == "" || Encoding.UTF8.GetByteCount(token.Value) > most))
-            result.AddError($"the name of a {what} has 1 to {most} bytes");
+        if (result.Tokens.Any(token => token.Value == "" || Encoding.UTF8.GetByteCount(token.Value) > maxBytes))
+            result.AddError($"the name of a {kind} has 1 to {maxBytes} bytes");
     }
 }

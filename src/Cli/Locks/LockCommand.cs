@@ -8,25 +8,25 @@ namespace Ocf.Cli;
 internal static class LockCommand
 {
     /// <summary>The longest timeout in seconds, because a .NET timer is limited to 49 days.</summary>
-    private const int LongestTimer = 4_000_000;
+    private const int MaxTimerSeconds = 4_000_000;
 
     public static Command Create(Terminal terminal) =>
         new("lock", "Take and inspect distributed locks (DLM)")
         {
-            Run(),
-            LockQueries.List(terminal),
-            LockQueries.Explain(terminal),
-            LockQueries.Deadlocks(terminal),
-            LockQueries.Spaces(terminal),
-            Purge(terminal),
+            CreateRunCommand(),
+            LockQueries.CreateListCommand(terminal),
+            LockQueries.CreateExplainCommand(terminal),
+            LockQueries.CreateDeadlocksCommand(terminal),
+            LockQueries.CreateSpacesCommand(terminal),
+            CreatePurgeCommand(terminal),
             MountCommand.Create(terminal),
         };
 
-    private static Command Run()
+    private static Command CreateRunCommand()
     {
-        var name = LockArguments.Name("There is no need to make it first");
-        var space = LockArguments.Space("Take it in this lockspace, which is created if need be");
-        var program = HeldProgram.Argument("What to run with the lock, after '--'");
+        var name = LockArguments.NameArgument("There is no need to make it first");
+        var space = LockArguments.SpaceOption("Take it in this lockspace, which is created if need be");
+        var program = ExclusiveCommandRunner.Argument("What to run with the lock, after '--'");
         var guard = new GuardOptions();
         var mode = new Option<string>("--mode")
         {
@@ -35,40 +35,41 @@ internal static class LockCommand
             HelpName = "MODE",
         };
         mode.AcceptOnlyFromAmong([.. LockText.Modes]);
-        var wait = NumberOption.Optional("--wait", "SECONDS", "Give up after so many seconds", least: 0);
-        var command = ClientCommand.CreateEndless(
+        var wait = NumberOption.CreateOptional("--wait", "SECONDS", "Give up after so many seconds", min: 0);
+        var command = ClientCommand.CreateLongRunning(
             "run", "Wait for a lock, and run a command with it; OCF_TOKEN is its fencing token", [name, program],
             async (parsed, cluster, stop) =>
             {
-                var wanted = parsed.GetRequiredValue(name);
-                var words = parsed.GetRequiredValue(program);
+                var lockName = parsed.GetRequiredValue(name);
+                var commandWords = parsed.GetRequiredValue(program);
                 var seconds = parsed.GetValue(wait);
-                var how = LockText.ModeOf(parsed.GetRequiredValue(mode));
-                var options = new LockOptions { Program = $"{words[0]} (process {Environment.ProcessId})" };
+                var lockMode = LockText.ParseMode(parsed.GetRequiredValue(mode));
+                var options = new LockOptions { Program = $"{commandWords[0]} (process {Environment.ProcessId})" };
                 // Limit the whole call, because the client also waits for its node, and would wait forever if none is
                 // started.
-                using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+                using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
                 if (seconds is { } limit)
-                    end.CancelAfter(TimeSpan.FromSeconds(Math.Min(limit, LongestTimer) + 1));
-                await using var opened = parsed.GetValue(space) is { } named
-                    ? await TryOpenAsync(cluster, named, end.Token)
-                        ?? await cluster.Locks.OpenSpaceAsync(named, cancellation: end.Token)
+                    timeout.CancelAfter(TimeSpan.FromSeconds(Math.Min(limit, MaxTimerSeconds) + 1));
+                await using var lockspace = parsed.GetValue(space) is { } spaceName
+                    ? await TryOpenAsync(cluster, spaceName, timeout.Token)
+                        ?? await cluster.Locks.OpenSpaceAsync(spaceName, cancellation: timeout.Token)
                     : null;
-                var locks = opened ?? (LockScope)cluster.Locks;
-                await using var hold = seconds is { } most
-                    ? await locks.TryAcquireAsync(wanted, how, TimeSpan.FromSeconds(most), options, end.Token)
-                        ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' was not free in time")
-                    : await locks.AcquireAsync(wanted, how, options, stop);
-                return await HeldProgram.RunAsync(words, guard.Read(parsed), hold, stop);
+                var locks = lockspace ?? (LockScope)cluster.Locks;
+                await using var hold = seconds is { } waitSeconds
+                    ? await locks.TryAcquireAsync(
+                        lockName, lockMode, TimeSpan.FromSeconds(waitSeconds), options, timeout.Token)
+                        ?? throw new CommandFailure(ExitCode.Timeout, $"'{lockName}' was not free in time")
+                    : await locks.AcquireAsync(lockName, lockMode, options, stop);
+                return await ExclusiveCommandRunner.RunAsync(commandWords, guard.Read(parsed), hold, stop);
             });
         return command.With([mode, wait, space, .. guard.All]);
     }
 
-    private static Command Purge(Terminal terminal)
+    private static Command CreatePurgeCommand(Terminal terminal)
     {
-        var name = LockArguments.Name("Only the orphans of this name and below it");
+        var name = LockArguments.NameArgument("Only the orphans of this name and below it");
         name.Arity = ArgumentArity.ZeroOrOne;
-        var space = LockArguments.Space("Those in this lockspace instead of the default one");
+        var space = LockArguments.SpaceOption("Those in this lockspace instead of the default one");
         var node = new Option<string>("--node") { Description = "Only those on this node", HelpName = "NODE" };
         var program = new Option<string>("--program")
         {
@@ -78,11 +79,12 @@ internal static class LockCommand
             "purge", "Release orphans: persistent locks whose clients have ended", [name],
             async (parsed, cluster, stop) =>
             {
-                await using var opened = parsed.GetValue(space) is { } named
-                    ? await TryOpenAsync(cluster, named, stop)
-                        ?? throw new RequestRefusedException($"there is no lockspace '{named}': see 'ocf lock spaces'")
+                await using var lockspace = parsed.GetValue(space) is { } spaceName
+                    ? await TryOpenAsync(cluster, spaceName, stop)
+                        ?? throw new RequestRefusedException(
+                            $"there is no lockspace '{spaceName}': see 'ocf lock spaces'")
                     : null;
-                var count = await (opened ?? (LockScope)cluster.Locks).PurgeAsync(
+                var count = await (lockspace ?? (LockScope)cluster.Locks).PurgeAsync(
                     parsed.GetValue(name) ?? "", parsed.GetValue(node) ?? "", parsed.GetValue(program) ?? "", stop);
                 terminal.Output.WriteLine($"{count} {(count == 1 ? "orphan" : "orphans")} released");
             });

@@ -7,22 +7,22 @@ namespace Ocf.Cli;
 /// <summary>The commands of <c>ocf lock</c> that change nothing.</summary>
 internal static class LockQueries
 {
-    public static Command List(Terminal terminal) => Create(
+    public static Command CreateListCommand(Terminal terminal) => Create(
         terminal, "list", "Print all held and requested locks", arguments: [],
-        async (_, find) => (await find(new LockFilter())).Entries.Select(LockText.Line));
+        async (_, find) => (await find(new LockFilter())).Entries.Select(LockText.FormatLine));
 
-    public static Command Explain(Terminal terminal)
+    public static Command CreateExplainCommand(Terminal terminal)
     {
-        var name = LockArguments.Name("Its name, without its parents");
+        var name = LockArguments.NameArgument("Its name, without its parents");
         return Create(
             terminal, "explain", "Show who holds a lock, who waits for it, and why", [name], async (parsed, find) =>
             {
-                var wanted = parsed.GetRequiredValue(name);
-                return LockText.Explain(wanted, await find(new LockFilter(Name: wanted)));
+                var lockName = parsed.GetRequiredValue(name);
+                return LockText.Explain(lockName, await find(new LockFilter(Name: lockName)));
             });
     }
 
-    public static Command Deadlocks(Terminal terminal) => Create(
+    public static Command CreateDeadlocksCommand(Terminal terminal) => Create(
         terminal, "deadlocks", "Show current deadlocks, and those that the cluster has broken", arguments: [],
         async (_, find) =>
         {
@@ -33,7 +33,7 @@ internal static class LockQueries
             return DeadlockText.Explain(earlier, later, victims);
         });
 
-    public static Command Spaces(Terminal terminal) => Create(
+    public static Command CreateSpacesCommand(Terminal terminal) => Create(
         terminal,
         "spaces",
         "Print the lockspaces, and the clients that have them open",
@@ -56,7 +56,7 @@ internal static class LockQueries
         Terminal terminal, string name, string description, Argument[] arguments,
         Func<ParseResult, Func<LockFilter, Task<LockList>>, Task<IEnumerable<string>>> describe)
     {
-        var space = LockArguments.Space("Only this lockspace");
+        var space = LockArguments.SpaceOption("Only this lockspace");
         var command = ClientCommand.Create(name, description, arguments, async (parsed, cluster, stop) =>
         {
             var lines = await describe(

@@ -12,7 +12,7 @@ internal static class LockText
 
     public static string NameOf(LockMode mode) => Modes[(int)mode];
 
-    public static LockMode ModeOf(string name) => (LockMode)Modes.ToList().IndexOf(name);
+    public static LockMode ParseMode(string name) => (LockMode)Modes.ToList().IndexOf(name);
 
     /// <summary>Returns a sentence for each client that holds or waits for the lock.</summary>
     public static IEnumerable<string> Explain(string name, LockList list)
@@ -24,22 +24,22 @@ internal static class LockText
                     + (entry.IsOrphan ? " The client has ended; 'ocf lock purge' releases this orphan." : "");
         foreach (var entry in list.Entries.OrderByDescending(entry => entry.Waits))
             if (entry.Wanted is { } wanted)
-                yield return $"{NameOf(entry)} has waited {Words.Span(entry.Waits)} for mode {NameOf(wanted)}, "
-                    + $"because {Why(entry, list)}.";
+                yield return $"{NameOf(entry)} has waited {HumanFormat.Duration(entry.Waits)} for mode {NameOf(wanted)}, "
+                    + $"because {DescribeWaitReason(entry, list)}.";
     }
 
-    public static string Why(LockEntry entry, LockList list)
+    public static string DescribeWaitReason(LockEntry entry, LockList list)
     {
         if (list.IsTooEarly) return "no lock is granted until all nodes have been members at once, with this release";
         if (list.AwaitedNodes.Count > 0)
             return $"no lock is granted until {string.Join(" and ", list.AwaitedNodes)} "
                 + $"{(list.AwaitedNodes.Count == 1 ? "is" : "are")} known to be off";
-        string[] others = [.. list.Entries.Where(each => each.Blocks(entry)).Select(NameOf)];
-        return others switch
+        string[] holders = [.. list.Entries.Where(each => each.Blocks(entry)).Select(NameOf)];
+        return holders switch
         {
             [] => "others have waited longer",
-            [var one] => $"{one} has the lock",
-            _ => $"{string.Join(" and ", others)} have the lock",
+            [var holder] => $"{holder} has the lock",
+            _ => $"{string.Join(" and ", holders)} have the lock",
         };
     }
 
@@ -55,12 +55,12 @@ internal static class LockText
     }
 
     /// <summary>Formats a lock as one line of a list.</summary>
-    public static string Line(LockEntry entry)
+    public static string FormatLine(LockEntry entry)
     {
         string?[] parts =
         [
             entry.Mode is { } mode ? $"has {NameOf(mode)}" : null,
-            entry.Wanted is { } wanted ? $"waits for {NameOf(wanted)} since {Words.Span(entry.Waits)}" : null,
+            entry.Wanted is { } wanted ? $"waits for {NameOf(wanted)} since {HumanFormat.Duration(entry.Waits)}" : null,
             entry.Mode is null ? null : $"token {entry.Token}",
             entry.IsOrphan ? "orphan" : null,
         ];

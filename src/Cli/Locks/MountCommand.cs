@@ -22,8 +22,8 @@ internal static class MountCommand
             "SECONDS",
             "How long a non-blocking call waits for the cluster",
             defaultValue: 5,
-            most: MaxTimeoutSeconds);
-        var command = ClientCommand.CreateEndless(
+            max: MaxTimeoutSeconds);
+        var command = ClientCommand.CreateLongRunning(
             "mount", "Serve a folder in which flock and fcntl exclude processes on all nodes", [folder],
             async (parsed, cluster, _) =>
             {
@@ -33,8 +33,8 @@ internal static class MountCommand
                 var files = new LockFileSystem(
                     cluster.Locks, session, parsed.GetValue(dlmfs), TimeSpan.FromSeconds(parsed.GetValue(timeout)));
                 terminal.Error.WriteLine($"serving {parsed.GetValue(folder)}; its locks end with this command");
-                var serving = session.ServeAsync(files.AnswerAsync);
-                await Task.WhenAny(serving, Task.Delay(Timeout.Infinite, signals.First));
+                var serving = session.ServeAsync(files.HandleAsync);
+                await Task.WhenAny(serving, Task.Delay(Timeout.Infinite, signals.FirstInterrupt));
                 if (serving.IsCompleted) await serving;
                 return ExitCode.Success;
             });

@@ -14,34 +14,35 @@ internal static class SemaphoreCommand
         var name = new Argument<string>("SEMAPHORE") { Description = "There is no need to make it first" };
         name.Validators.Add(result =>
         {
-            if (result.Tokens.Any(token => !IsName(token.Value)))
+            if (result.Tokens.Any(token => !IsValidName(token.Value)))
                 result.AddError($"the name of a semaphore has 1 to {LockLimits.Name} bytes, and no '#'");
         });
-        var program = HeldProgram.Argument("What to run with the permit, after '--'");
+        var program = ExclusiveCommandRunner.Argument("What to run with the permit, after '--'");
         var guard = new GuardOptions();
-        var limit = NumberOption.Optional("--limit", "N", "How many may run at a time", most: HoldPermit.MaxLine);
+        var limit = NumberOption.CreateOptional("--limit", "N", "How many may run at a time", max: HoldPermit.MaxLine);
         limit.Required = true;
-        var wait = NumberOption.Optional(
-            "--wait", "SECONDS", "Give up after so many seconds", least: 0, (int)TakeLock.MaxPatience.TotalSeconds);
+        var wait = NumberOption.CreateOptional(
+            "--wait", "SECONDS", "Give up after so many seconds", min: 0, (int)TakeLock.MaxPatience.TotalSeconds);
         return new Command("semaphore", "Limit how many commands run at a time")
         {
-            ClientCommand.CreateVerdict(
+            ClientCommand.CreateInterruptible(
                 "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait, .. guard.All],
                 async (parsed, cluster, stop) =>
                 {
-                    var wanted = parsed.GetRequiredValue(name);
-                    var words = parsed.GetRequiredValue(program);
-                    var semaphore = cluster.Locks.Semaphore(wanted, parsed.GetValue(limit).GetValueOrDefault());
+                    var semaphoreName = parsed.GetRequiredValue(name);
+                    var commandWords = parsed.GetRequiredValue(program);
+                    var semaphore = cluster.Locks.Semaphore(semaphoreName, parsed.GetValue(limit).GetValueOrDefault());
                     await using var permit = parsed.GetValue(wait) is { } seconds
                         ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)
-                            ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' had no free permit in time")
+                            ?? throw new CommandFailure(
+                                ExitCode.Timeout, $"'{semaphoreName}' had no free permit in time")
                         : await semaphore.AcquireAsync(stop);
-                    return await HeldProgram.RunAsync(
-                        words, guard.Read(parsed), $"the permit of '{wanted}'", (Hold)permit, stop);
+                    return await ExclusiveCommandRunner.RunAsync(
+                        commandWords, guard.Read(parsed), $"the permit of '{semaphoreName}'", (Hold)permit, stop);
                 }),
         };
     }
 
-    private static bool IsName(string text) =>
+    private static bool IsValidName(string text) =>
         SessionLimits.ObjectionToName(text) is null && Encoding.UTF8.GetByteCount(text) <= LockLimits.Name;
 }

@@ -14,7 +14,7 @@ internal static class AlertCommand
             Description = "Its id in the cluster file; without it all alerts",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var test = ClientCommand.CreateEndless(
+        var test = ClientCommand.CreateLongRunning(
             "test", "Have the monitor of this node send a test alert, and show the results", [id],
             (parsed, cluster, stop) => TestAsync(parsed.GetValue(id), cluster, terminal, stop));
         return new Command("alert", "Test the alerts of the cluster file") { test };
@@ -26,8 +26,8 @@ internal static class AlertCommand
     /// </summary>
     private static async Task<int> TestAsync(string? id, Cluster cluster, Terminal terminal, CancellationToken stop)
     {
-        if (id is not null && Scenarios.Names.Check(id, "name of an alert") is { } wrong)
-            throw new CommandFailure(ExitCode.Usage, wrong);
+        if (id is not null && Scenarios.Names.Check(id, "name of an alert") is { } nameError)
+            throw new CommandFailure(ExitCode.Usage, nameError);
         try
         {
             var answer = await cluster.CallAsync<AlertsAnswered>(new TestAlert(id ?? ""), stop);

@@ -33,27 +33,28 @@ internal static class AttributeCommand
         var command = ClientCommand.Create(
             "attribute", "Show or set node attributes", [name, value], async (parsed, cluster, stop) =>
             {
-                var owner = parsed.GetValue(node) is { } given
-                    ? (await LocalNode.StatusAsync(parsed.GetValue<string?>("--socket"), stop)).Spell(given)
+                var owner = parsed.GetValue(node) is { } nodeName
+                    ? (await LocalNode.StatusAsync(parsed.GetValue<string?>("--socket"), stop))
+                        .NormalizeNodeName(nodeName)
                     : (await cluster.GetMembershipAsync(stop)).Node;
                 var scope = parsed.GetValue(transient) ? AttributeName.Transient : AttributeName.Permanent;
-                var meant = new AttributeName(scope, owner, parsed.GetValue(name) ?? "");
-                var wanted = parsed.GetValue(value);
-                if (parsed.GetValue(node) is null && wanted?.Split('=', 2) is [var key, var text])
-                    await RefuseFormOfPcsAsync(meant.Name, key, text, parsed.GetValue<string?>("--socket"), stop);
-                if (parsed.GetValue(dryRun) && (wanted is not null || parsed.GetValue(remove)))
+                var attribute = new AttributeName(scope, owner, parsed.GetValue(name) ?? "");
+                var newValue = parsed.GetValue(value);
+                if (parsed.GetValue(node) is null && newValue?.Split('=', 2) is [var key, var text])
+                    await RejectPcsSyntaxAsync(attribute.Name, key, text, parsed.GetValue<string?>("--socket"), stop);
+                if (parsed.GetValue(dryRun) && (newValue is not null || parsed.GetValue(remove)))
                 {
-                    var what = $"attribute {meant.Name} of {owner}";
-                    var preview = await new Previews(what, parsed.GetValue<string?>("--socket"), terminal, stop)
-                        .GetAsync(new PreviewAttribute(Checked(meant).Key, wanted));
-                    Previews.Print(what, preview, terminal);
+                    var label = $"attribute {attribute.Name} of {owner}";
+                    var preview = await new Previews(label, parsed.GetValue<string?>("--socket"), terminal, stop)
+                        .GetAsync(new PreviewAttribute(RequireValid(attribute).Key, newValue));
+                    Previews.Print(label, preview, terminal);
                 }
-                else if (wanted is not null)
-                    await cluster.State.SetAsync(Checked(meant).Key, wanted, stop);
+                else if (newValue is not null)
+                    await cluster.State.SetAsync(RequireValid(attribute).Key, newValue, stop);
                 else if (parsed.GetValue(remove))
-                    await cluster.State.RemoveAsync(Checked(meant).Key, stop);
+                    await cluster.State.RemoveAsync(RequireValid(attribute).Key, stop);
                 else
-                    await ShowAsync(cluster, meant, terminal, stop);
+                    await ShowAsync(cluster, attribute, terminal, stop);
             });
         return command.With(node, transient, remove, dryRun);
     }
@@ -62,16 +63,17 @@ internal static class AttributeCommand
     /// Fails if the arguments follow the syntax of pcs, <c>NODE NAME=VALUE</c>. Here that would set an attribute that
     /// is named after the node.
     /// </summary>
-    private static async Task RefuseFormOfPcsAsync(
-        string first, string name, string value, string? socket, CancellationToken stop)
+    private static async Task RejectPcsSyntaxAsync(
+        string firstWord, string name, string value, string? socket, CancellationToken stop)
     {
         var status = await LocalNode.StatusAsync(socket, stop);
-        if (status.Nodes.Any(each => each.Name == status.Spell(first)))
+        if (status.Nodes.Any(each => each.Name == status.NormalizeNodeName(firstWord)))
             throw new CommandFailure(
-                ExitCode.Usage, $"'{first}' is a node; type 'ocf node attribute {name} {value} --node {first}'");
+                ExitCode.Usage,
+                $"'{firstWord}' is a node; type 'ocf node attribute {name} {value} --node {firstWord}'");
     }
 
-    private static AttributeName Checked(AttributeName name) => name.IsValid
+    private static AttributeName RequireValid(AttributeName name) => name.IsValid
         ? name
         : throw new CommandFailure(ExitCode.Usage, "the name of an attribute is not empty, and has no '/'");
 
@@ -80,26 +82,28 @@ internal static class AttributeCommand
     /// same name in the cluster file.
     /// </summary>
     private static async Task ShowAsync(
-        Cluster cluster, AttributeName meant, Terminal terminal, CancellationToken stop)
+        Cluster cluster, AttributeName attribute, Terminal terminal, CancellationToken stop)
     {
-        terminal.DryRun.Changes = false;
-        var found = new HashSet<string>();
+        terminal.DryRun.WouldChange = false;
+        var printedNames = new HashSet<string>();
         foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
         {
-            if (AttributeName.Of(entry.Key) is not { } name || name.Owner != meant.Owner) continue;
+            if (AttributeName.Of(entry.Key) is not { } name || name.Owner != attribute.Owner) continue;
             if (name.Scope is not (AttributeName.Transient or AttributeName.Permanent)) continue;
-            if (meant.Name != "" && name.Name != meant.Name) continue;
-            found.Add(name.Name);
-            var lasts = name.Scope == AttributeName.Transient ? " (until boot)" : "";
-            terminal.Output.WriteLine(meant.Name == "" ? $"{name.Name} = {entry.Value}{lasts}" : entry.Value);
+            if (attribute.Name != "" && name.Name != attribute.Name) continue;
+            printedNames.Add(name.Name);
+            var lifetimeNote = name.Scope == AttributeName.Transient ? " (until boot)" : "";
+            terminal.Output
+                .WriteLine(attribute.Name == "" ? $"{name.Name} = {entry.Value}{lifetimeNote}" : entry.Value);
         }
 
         var running = await cluster.Configuration.GetAsync(stop);
         var nodes = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value?.Cluster.Nodes ?? [];
-        foreach (var (name, value) in nodes.Where(each => each.Name == meant.Owner).SelectMany(each => each.Attributes))
-            if ((meant.Name == "" || name == meant.Name) && found.Add(name))
-                terminal.Output.WriteLine(meant.Name == "" ? $"{name} = {value} (cluster file)" : value);
-        if (found.Count == 0 && meant.Name != "")
-            throw new CommandFailure(ExitCode.NoSuchObject, $"{meant.Owner} has no attribute '{meant.Name}'");
+        foreach (var (name, value) in nodes.Where(each => each.Name == attribute.Owner)
+            .SelectMany(each => each.Attributes))
+            if ((attribute.Name == "" || name == attribute.Name) && printedNames.Add(name))
+                terminal.Output.WriteLine(attribute.Name == "" ? $"{name} = {value} (cluster file)" : value);
+        if (printedNames.Count == 0 && attribute.Name != "")
+            throw new CommandFailure(ExitCode.NoSuchObject, $"{attribute.Owner} has no attribute '{attribute.Name}'");
     }
 }

@@ -12,7 +12,7 @@ internal static class LivenessCommand
     public static Command Create(Terminal terminal)
     {
         var watch = new Option<bool>("--watch") { Description = "Keep running, and print each change" };
-        var command = ClientCommand.CreateEndless(
+        var command = ClientCommand.CreateLongRunning(
             "liveness",
             "Print how this node judges the others, and why",
             arguments: [],
@@ -23,9 +23,11 @@ internal static class LivenessCommand
                     : (await cluster.Liveness.GetAsync(stop)).ToAsyncEnumerable();
                 await foreach (var peer in peers)
                 {
-                    var trip = peer.RoundTrip is { } took ? $" (round trip {took.TotalMilliseconds:F2} ms)" : "";
-                    terminal.Output.WriteLine($"{(peer.IsRouter ? "router " : "")}{peer.Node}: {peer.Verdict}{trip}");
-                    foreach (var network in peer.Networks) terminal.Output.WriteLine(LineOf(network));
+                    var roundTripNote =
+                        peer.RoundTrip is { } roundTrip ? $" (round trip {roundTrip.TotalMilliseconds:F2} ms)" : "";
+                    terminal.Output
+                        .WriteLine($"{(peer.IsRouter ? "router " : "")}{peer.Node}: {peer.Verdict}{roundTripNote}");
+                    foreach (var network in peer.Networks) terminal.Output.WriteLine(FormatEvidence(network));
                     terminal.Output.Flush();
                 }
 
@@ -35,7 +37,7 @@ internal static class LivenessCommand
         return command;
     }
 
-    private static string LineOf(NetworkEvidence network) =>
+    private static string FormatEvidence(NetworkEvidence network) =>
         $"  {network.Network}: {network.Condition.ToString().ToLowerInvariant()}, {network.Missed} beats missed, "
         + (network.Silence is { } silence
             ? $"the last one came {silence.TotalMilliseconds:F0} ms ago and {network.Lag.TotalMilliseconds:F2} ms late"

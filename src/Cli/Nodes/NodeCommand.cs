@@ -15,7 +15,8 @@ internal static class NodeCommand
     {
         var command = new Command("node", "Run and manage cluster nodes")
         {
-            Run(), KeyGen(terminal), AttributeCommand.Create(terminal), LivenessCommand.Create(terminal),
+            CreateRunCommand(), CreateKeyGenCommand(terminal), AttributeCommand.Create(terminal),
+            LivenessCommand.Create(terminal),
             VotesCommand.Create(terminal), InviteCommand.Create("add", terminal), RemoveNodeCommand.Create(terminal),
         };
         foreach (var kind in OperatorActionKind.All)
@@ -24,50 +25,51 @@ internal static class NodeCommand
         return command;
     }
 
-    private static Command Run()
+    private static Command CreateRunCommand()
     {
         var config = new Option<string>("--config") { Description = "The cluster file", Required = true };
         var node = new Option<string?>("--node") { Description = "Which node this is (default: by name or address)" };
         var data = new Option<string?>("--data") { Description = "Data (default: /var/lib/ocf/CLUSTER/NODE)" };
         var socket = LocalNode.SocketOption();
         var format = new Option<LogFormat>("--log-format") { Description = "text or json" };
-        var root = new Option<string?>("--agents") { Description = "Where resource agents are (OCF_ROOT)" };
-        var fences = new Option<string?>("--fence-agents") { Description = "Where fence agents are" };
+        var agentRoot = new Option<string?>("--agents") { Description = "Where resource agents are (OCF_ROOT)" };
+        var fenceAgentFolder = new Option<string?>("--fence-agents") { Description = "Where fence agents are" };
         var timeout = SecondsOption.Create("--stop-timeout", "Seconds that a clean stop may take");
-        var ordinary = new Option<bool>("--no-realtime") { Description = "Use ordinary priority, and lock no memory" };
-        var level = NumberOption.Optional(
+        var noRealtime =
+            new Option<bool>("--no-realtime") { Description = "Use ordinary priority, and lock no memory" };
+        var level = NumberOption.CreateOptional(
             "--max-protocol-level", "N", "Offer no newer level, so that an upgrade can be taken back",
             ProtocolLevel.Oldest, ProtocolLevel.Newest);
         var command = new Command("run", "Run this machine's cluster daemon")
         {
-            config, node, data, socket, format, root, fences, timeout, ordinary, level,
+            config, node, data, socket, format, agentRoot, fenceAgentFolder, timeout, noRealtime, level,
         };
         command.SetAction(parsed =>
         {
-            var defaultValue = new NodeProcessOptions(parsed.GetRequiredValue(config));
+            var defaults = new NodeProcessOptions(parsed.GetRequiredValue(config));
             return NodeProcess.RunAsync(
-                defaultValue with
+                defaults with
                 {
                     Node = parsed.GetValue(node),
                     WriteCib = Pacemaker.CibWriter.Write,
                     WriteConfiguredCib = Pacemaker.CibWriter.Write,
-                    Edit = NodeEdits.Answer,
+                    Edit = NodeEdits.HandleRequest,
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),
-                    AgentRoot = parsed.GetValue(root) ?? defaultValue.AgentRoot,
-                    FenceAgentFolder = parsed.GetValue(fences) ?? defaultValue.FenceAgentFolder,
+                    AgentRoot = parsed.GetValue(agentRoot) ?? defaults.AgentRoot,
+                    FenceAgentFolder = parsed.GetValue(fenceAgentFolder) ?? defaults.FenceAgentFolder,
                     StopTimeout = TimeSpan.FromSeconds(parsed.GetValue(timeout)),
-                    Realtime = !parsed.GetValue(ordinary),
-                    MaxProtocolLevel = parsed.GetValue(level) ?? defaultValue.MaxProtocolLevel,
+                    Realtime = !parsed.GetValue(noRealtime),
+                    MaxProtocolLevel = parsed.GetValue(level) ?? defaults.MaxProtocolLevel,
                 },
-                Read,
+                ReadSettings,
                 Console.OpenStandardError());
         });
         return command;
     }
 
-    private static NodeSettings Read(byte[] bytes, string path)
+    private static NodeSettings ReadSettings(byte[] bytes, string path)
     {
         var read = ClusterFileReader.Read(bytes, path);
         var remarks = read.Diagnostics.Select(
@@ -76,11 +78,11 @@ internal static class NodeCommand
             read.Value?.Cluster, read.Value?.KeyFile ?? "", read.Value?.FormerKeyFile ?? "",
             read.Value?.Access ?? new AccessOptions(), [.. remarks])
         {
-            HasCommandedModes = CommandedModes.In(Encoding.UTF8.GetString(bytes)).Any(),
+            HasCommandedModes = CommandedModes.FindMarkedModes(Encoding.UTF8.GetString(bytes)).Any(),
         };
     }
 
-    private static Command KeyGen(Terminal terminal)
+    private static Command CreateKeyGenCommand(Terminal terminal)
     {
         var path = new Argument<string>("FILE") { Description = "The new key file" };
         var command = new Command("keygen", "Make a key that the nodes of a cluster share") { path };

@@ -30,20 +30,20 @@ internal static class RemoveNodeCommand
         command.SetAction((parsed, stop) => AppliedChange.RunAsync(
             new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
             cluster => parsed.GetValue(wiped)
-                ? ClearAsync(cluster, parsed.GetRequiredValue(node), parsed.GetValue(dryRun), terminal)
-                : RunAsync(cluster, parsed.GetRequiredValue(node), parsed, terminal)));
+                ? MarkWipedAsync(cluster, parsed.GetRequiredValue(node), parsed.GetValue(dryRun), terminal)
+                : RemoveAsync(cluster, parsed.GetRequiredValue(node), parsed, terminal)));
         return command;
     }
 
     /// <summary>Implements <c>--wiped</c>: clears the tombstone that the cluster keeps for a removed node.</summary>
-    private static async Task ClearAsync(RunningCluster cluster, string name, bool isDryRun, Terminal terminal)
+    private static async Task MarkWipedAsync(RunningCluster cluster, string name, bool isDryRun, Terminal terminal)
     {
-        var decided = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
+        var decision = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
             new ClearTombstone(name, isDryRun), cluster.RemainingTime, cluster.Stop);
-        if (decided.Objections is [var objection, ..])
-            throw new CommandFailure(ProcedureClient.ExitCodeOf(decided.Outcome), objection.Why);
-        terminal.DryRun.Changes = decided.Outcome == ChangeOutcome.Acceptable;
-        terminal.Output.WriteLine(decided.Outcome switch
+        if (decision.Objections is [var objection, ..])
+            throw new CommandFailure(ProcedureClient.ExitCodeOf(decision.Outcome), objection.Why);
+        terminal.DryRun.WouldChange = decision.Outcome == ChangeOutcome.Acceptable;
+        terminal.Output.WriteLine(decision.Outcome switch
         {
             ChangeOutcome.Acceptable => $"{name}: would count as wiped",
             ChangeOutcome.Unchanged => "no difference",
@@ -51,17 +51,18 @@ internal static class RemoveNodeCommand
         });
     }
 
-    private static async Task RunAsync(RunningCluster cluster, string given, ParseResult parsed, Terminal terminal)
+    private static async Task RemoveAsync(
+        RunningCluster cluster, string typedName, ParseResult parsed, Terminal terminal)
     {
         var status = await cluster.StatusAsync();
         var running = await cluster.ReadAsync();
-        var name = status.Spell(given);
+        var name = status.NormalizeNodeName(typedName);
         if (name == status.Details.Node)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"nothing was changed: this is {name}; run the command on a node that stays");
 
         // Print how the configuration would differ, and the cluster's objections to the removal.
-        var file = EditCommand.Change(new RemoveNode(name), running.File);
+        var file = EditCommand.ApplyEdit(new RemoveNode(name), running.File);
         var difference = new ConfigurationDifference(
             ConfigurationApplier.Read(running.File, "the running configuration").Cluster,
             ConfigurationApplier.Read(file, $"the configuration without {name}").Cluster);
@@ -77,7 +78,7 @@ internal static class RemoveNodeCommand
         {
             if (status.HasMember(name))
             {
-                terminal.DryRun.Refusals.AddRange(check.Objections.Where(removal.Stands).Select(each => each.Why));
+                terminal.DryRun.Refusals.AddRange(check.Objections.Where(removal.IsBlocking).Select(each => each.Why));
                 Previews.Print($"leave {name}", await previews.GetAsync(leave), terminal);
             }
             else
@@ -88,10 +89,12 @@ internal static class RemoveNodeCommand
             return;
         }
 
-        if (check.Objections.Any(removal.Stands)) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
-        if (status.HasMember(name)) await previews.GuardAsync(leave);
-        else if (terminal.MayAsk) await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
-        if (terminal.MayAsk) cluster.RestartTimeout();
+        if (check.Objections.Any(removal.IsBlocking))
+            throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
+        if (status.HasMember(name)) await previews.ConfirmIfHarmfulAsync(leave);
+        else if (terminal.MayPrompt)
+            await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
+        if (terminal.MayPrompt) cluster.RestartTimeout();
 
         var revision = (await removal.RunAsync()).Revision;
         var change = new AppliedChange(cluster, revision, difference);
@@ -101,8 +104,8 @@ internal static class RemoveNodeCommand
         terminal.Output.WriteLine($"change {revision} is in force");
         if (!parsed.GetValue<bool>("--no-wait"))
         {
-            var why = await change.AwaitCarriedOutAsync(subject: null);
-            terminal.Output.WriteLine(why is null ? "done" : $"done, but {why}");
+            var shortfall = await change.AwaitCarriedOutAsync(subject: null);
+            terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
         }
 
         terminal.Output.WriteLine($"{name} still has the key; run 'ocf cluster destroy' there");

@@ -21,9 +21,10 @@ internal static class TicketCommand
     public static Command Create(Terminal terminal)
     {
         var command = new Command("ticket", "Show, grant and revoke the tickets of this site");
-        foreach (var (word, state, description) in Changes) command.Add(Change(word, state, description, terminal));
-        const string list = "Show the arbitrated tickets, and the manual ones that this cluster holds";
-        command.Add(ClientCommand.Create("list", list, arguments: [], async (_, cluster, stop) =>
+        foreach (var (word, state, description) in Changes)
+            command.Add(CreateChangeCommand(word, state, description, terminal));
+        const string listDescription = "Show the arbitrated tickets, and the manual ones that this cluster holds";
+        command.Add(ClientCommand.Create("list", listDescription, arguments: [], async (_, cluster, stop) =>
         {
             var arbitrated = await cluster.Tickets.ListAsync(stop);
             foreach (var each in arbitrated) terminal.Output.WriteLine($"{each.Ticket} {each.State} ({each.Detail})");
@@ -42,7 +43,7 @@ internal static class TicketCommand
         return command;
     }
 
-    private static Command Change(string word, string? state, string description, Terminal terminal)
+    private static Command CreateChangeCommand(string word, string? state, string description, Terminal terminal)
     {
         var name = new Argument<string>("TICKET") { Description = "As constraints of the cluster name it" };
         var dryRun = ChangeCommand.DryRunOption();
@@ -58,7 +59,7 @@ internal static class TicketCommand
             var tickets = cluster.Tickets;
             if (!ticket.IsValid)
                 throw new CommandFailure(ExitCode.Usage, "the name of a ticket is not empty, and has no '/'");
-            var what = $"{word} {ticket.Owner}";
+            var label = $"{word} {ticket.Owner}";
             var socket = parsed.GetValue<string?>("--socket");
             var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticket.Owner);
             if (isArbitrated && !isGrant && state is not null)
@@ -68,11 +69,11 @@ internal static class TicketCommand
 
             // Check the name, but allow revoking a held ticket that no constraint needs any more.
             if (!isArbitrated && (state is not null || await cluster.State.GetAsync(ticket.Key, stop) is null))
-                await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
+                await RequireTicketIsUsedAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
             if (parsed.GetValue(dryRun))
             {
-                var previews = new Previews(what, socket, terminal, stop);
-                Previews.Print(what, await previews.GetAsync(new PreviewAttribute(ticket.Key, state)), terminal);
+                var previews = new Previews(label, socket, terminal, stop);
+                Previews.Print(label, await previews.GetAsync(new PreviewAttribute(ticket.Key, state)), terminal);
                 return;
             }
 
@@ -81,8 +82,9 @@ internal static class TicketCommand
             else await cluster.State.SetAsync(ticket.Key, state, stop);
             var isAccepted = isArbitrated && parsed.GetValue(noWait);
             if (isArbitrated && !isAccepted)
-                await WaitAsync(tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
-            terminal.Output.WriteLine($"{what}: {(isAccepted ? "accepted" : "done")}");
+                await AwaitStateAsync(
+                    tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
+            terminal.Output.WriteLine($"{label}: {(isAccepted ? "accepted" : "done")}");
         }, ConfirmAsync).With(options);
 
         // Only a revocation needs a check for harmful consequences.
@@ -91,11 +93,11 @@ internal static class TicketCommand
             var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
             if (parsed.GetValue(dryRun) || state is not null || !ticket.IsValid) return;
             await new Previews($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
-                .GuardAsync(new PreviewAttribute(ticket.Key, state));
+                .ConfirmIfHarmfulAsync(new PreviewAttribute(ticket.Key, state));
         }
     }
 
-    private static async Task WaitAsync(ClusterTickets tickets, string id, string state, CancellationToken stop)
+    private static async Task AwaitStateAsync(ClusterTickets tickets, string id, string state, CancellationToken stop)
     {
         var detail = "see 'ocf ticket list'";
         try
@@ -118,14 +120,14 @@ internal static class TicketCommand
     /// <summary>
     /// Fails if no constraint needs the ticket, because granting a misspelt ticket would silently do nothing.
     /// </summary>
-    private static async Task CheckAsync(string ticket, RunningCluster cluster)
+    private static async Task RequireTicketIsUsedAsync(string ticket, RunningCluster cluster)
     {
         var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
-        string[] known = [.. file.Tickets.Select(each => each.Ticket).Distinct()];
-        if (known.Contains(ticket)) return;
-        var hint = known.Length == 0
+        string[] usedTickets = [.. file.Tickets.Select(each => each.Ticket).Distinct()];
+        if (usedTickets.Contains(ticket)) return;
+        var hint = usedTickets.Length == 0
             ? $"; to have one: ocf constraint add ticket RESOURCE needs {ticket}"
-            : $"; those that are needed: {string.Join(", ", known)}";
+            : $"; those that are needed: {string.Join(", ", usedTickets)}";
         throw new CommandFailure(ExitCode.NoSuchObject, $"no resource needs the ticket '{ticket}'{hint}");
     }
 }

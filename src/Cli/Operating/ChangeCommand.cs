@@ -53,16 +53,17 @@ internal static class ChangeCommand
         if (kind.Action is OperatorAction.Leave or OperatorAction.Move) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
-            string? Given(Argument<string?> argument) =>
+            string? ValueIfAccepted(Argument<string?> argument) =>
                 arguments.Contains(argument) ? parsed.GetValue(argument) : null;
-            var asked = new ClusterCommand(kind.Action, Given(resource), Given(node))
+            var requested = new ClusterCommand(kind.Action, ValueIfAccepted(resource), ValueIfAccepted(node))
             {
                 Timeout = TimeSpan.FromSeconds(parsed.GetValue(timeout)),
                 NoWait = parsed.GetValue(noWait),
                 Lifetime = parsed.GetValue(lifetime),
                 Force = parsed.GetValue(force),
             };
-            await SendAsync(asked, LocalNode.PathOf(parsed.GetValue(socket)), parsed.GetValue(dryRun), terminal, stop);
+            await SendAsync(requested, LocalNode.ResolveSocketPath(parsed.GetValue(socket)), parsed.GetValue(dryRun),
+                terminal, stop);
         });
         return command;
     }
@@ -82,49 +83,50 @@ internal static class ChangeCommand
     /// Expands the operator's request into the commands that it implies, and previews or runs them one after another.
     /// </summary>
     public static async Task SendAsync(
-        ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
+        ClusterCommand requested, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
     {
-        asked = await ImpliedCommands.ResolveAsync(asked, socket, isDryRun, terminal, stop);
-        var commands = await ImpliedCommands.OfAsync(asked, socket, stop);
-        if (commands.Length == 0) terminal.Output.WriteLine($"{asked}: nothing to change");
-        terminal.DryRun.Changes ??= false;
-        ClusterStatus? last = null;
+        requested = await ImpliedCommands.ResolveAsync(requested, socket, isDryRun, terminal, stop);
+        var commands = await ImpliedCommands.ExpandAsync(requested, socket, stop);
+        if (commands.Length == 0) terminal.Output.WriteLine($"{requested}: nothing to change");
+        terminal.DryRun.WouldChange ??= false;
+        ClusterStatus? lastStatus = null;
         foreach (var each in commands)
         {
             var previews = new Previews($"{each}", socket, terminal, stop);
-            var risks = await RisksOfAsync(each, socket, stop);
+            var risks = await FindDlmRisksAsync(each, socket, stop);
             if (isDryRun)
             {
-                var preview = WithOptions(each, await previews.GetAsync(PreviewOf(each)));
+                var preview = AdjustForOptions(each, await previews.GetAsync(ToPreviewRequest(each)));
                 preview = preview with { Consequences = [.. preview.Consequences, .. risks] };
                 Previews.Print($"{each}", preview, terminal);
                 continue;
             }
 
             Previews.Confirm($"{each}", risks, terminal);
-            if (MayHarm(each.Action)) await previews.GuardAsync(PreviewOf(each));
+            if (MayHarm(each.Action)) await previews.ConfirmIfHarmfulAsync(ToPreviewRequest(each));
             // A forced promotion gives up data, so always show the loss to the operator first.
             if (each.Action == OperatorAction.ForcePromote)
-                Previews.Confirm($"{each}", LossOf(each, await previews.GetAsync(PreviewOf(each))), terminal);
-            var endsOwnNode = each.Action == OperatorAction.Lock && await IsOwnNodeAsync(each.Node, socket, stop);
+                Previews.Confirm(
+                    $"{each}", ConsequencesOrThrow(each, await previews.GetAsync(ToPreviewRequest(each))), terminal);
+            var stopsLocalNode = each.Action == OperatorAction.Lock && await IsLocalNodeAsync(each.Node, socket, stop);
             var outcome = await RunAsync(each, socket, stop);
-            if (!endsOwnNode) RequireStatus(each, outcome.Status);
-            Report(each, outcome, terminal);
-            last = outcome.Status;
+            if (!stopsLocalNode) RequireStatus(each, outcome.Status);
+            PrintOutcome(each, outcome, terminal);
+            lastStatus = outcome.Status;
             // A move without a target node was turned into a ban, which stays until it is cleared.
-            if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
+            if (each.Action != requested.Action && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
                     $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
                     + $"'ocf resource clear {each.Resource}'");
         }
 
-        await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
+        await PacemakerPresence.WarnIfIgnoredAsync(requested, socket, terminal, stop);
         // Judge only the last status, because one command may depend on the next, as when both a group and one of its
         // members are enabled.
-        if (Array.Exists(commands, each => FallsShort(each, last)))
+        if (Array.Exists(commands, each => FallsShort(each, lastStatus)))
             throw new CommandFailure(
                 ExitCode.NotReached,
-                $"{asked}: the command stays in force, but its state is not reached; see 'ocf status'");
+                $"{requested}: the command stays in force, but its state is not reached; see 'ocf status'");
     }
 
     /// <summary>Fails if the status cannot show whether the commanded state is reached.</summary>
@@ -133,8 +135,11 @@ internal static class ChangeCommand
         if (command.NoWait || !CommandedState.CanFallShort(command.Action)) return;
         // An incomplete status is normal in release 0.1.0, which gathers the reports only on the coordinator.
         if (after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
-        var silent = after?.Nodes.Where(each => each.IsMember && !each.HasReported).Select(each => each.Name).ToList();
-        var why = silent is [_, ..] ? $"no report from {string.Join(", ", silent)}" : "no status from this node";
+        var unreportedNodes =
+            after?.Nodes.Where(each => each.IsMember && !each.HasReported).Select(each => each.Name).ToList();
+        var why = unreportedNodes is [_, ..]
+            ? $"no report from {string.Join(", ", unreportedNodes)}"
+            : "no status from this node";
         throw new CommandFailure(
             ExitCode.Indeterminate, $"{command}: accepted, but not known to be done: {why}; see 'ocf status'");
     }
@@ -144,13 +149,14 @@ internal static class ChangeCommand
     /// and not from a dry run, because after a package upgrade the node still runs the earlier release. If the status
     /// is unavailable, the command goes on and reports that fault itself.
     /// </summary>
-    private static async Task<Consequence[]> RisksOfAsync(ClusterCommand command, string socket, CancellationToken stop)
+    private static async Task<Consequence[]> FindDlmRisksAsync(
+        ClusterCommand command, string socket, CancellationToken stop)
     {
         if (command.Action != OperatorAction.Maintenance) return [];
         try
         {
             var status = await LocalNode.StatusAsync(socket, stop);
-            var node = command.Node is { } named ? status.Spell(named) : status.Details.Node;
+            var node = command.Node is { } named ? status.NormalizeNodeName(named) : status.Details.Node;
             return status.Resources.Any(each => each.Agent == KernelDlm.Agent && each.MayBeOn(node))
                 ? [Consequences.OfMaintainedDlm(node)]
                 : [];
@@ -164,11 +170,11 @@ internal static class ChangeCommand
     /// <summary>
     /// Returns whether the command targets the local node. A locked node exits, and so returns no status afterwards.
     /// </summary>
-    private static async Task<bool> IsOwnNodeAsync(string? node, string socket, CancellationToken stop)
+    private static async Task<bool> IsLocalNodeAsync(string? node, string socket, CancellationToken stop)
     {
         if (node is null) return true;
         var status = await LocalNode.StatusAsync(socket, stop);
-        return status.Spell(node) == status.Details.Node;
+        return status.NormalizeNodeName(node) == status.Details.Node;
     }
 
     /// <summary>
@@ -187,12 +193,12 @@ internal static class ChangeCommand
         or OperatorAction.Standby or OperatorAction.Move or OperatorAction.Ban or OperatorAction.Unmove
         or OperatorAction.Unmaintenance or OperatorAction.Manage or OperatorAction.Switchover;
 
-    private static PreviewCommand PreviewOf(ClusterCommand command)
+    private static PreviewCommand ToPreviewRequest(ClusterCommand command)
     {
         try
         {
-            var order = command.ToRequest();
-            return new PreviewCommand(order.Action, order.Node, order.Subject);
+            var request = command.ToRequest();
+            return new PreviewCommand(request.Action, request.Node, request.Subject);
         }
         catch (RequestRefusedException unknown)
         {
@@ -200,59 +206,63 @@ internal static class ChangeCommand
         }
     }
 
-    private static IReadOnlyList<Consequence> LossOf(ClusterCommand asked, Previewed preview) => preview.Objection == ""
-        ? preview.Consequences
-        : throw new CommandFailure(ExitCode.Unsatisfied, $"{asked}: refused, nothing was changed: {preview.Objection}");
+    private static IReadOnlyList<Consequence> ConsequencesOrThrow(ClusterCommand requested, Previewed preview) =>
+        preview.Objection == ""
+            ? preview.Consequences
+            : throw new CommandFailure(
+                ExitCode.Unsatisfied, $"{requested}: refused, nothing was changed: {preview.Objection}");
 
     /// <summary>
     /// Corrects a preview for the options that its request does not carry. A command with a lifetime always changes
     /// something, and a forced move is not refused.
     /// </summary>
-    private static Previewed WithOptions(ClusterCommand command, Previewed preview) => preview with
+    private static Previewed AdjustForOptions(ClusterCommand command, Previewed preview) => preview with
     {
         IsSoAlready = preview.IsSoAlready && command.Lifetime == TimeSpan.Zero,
         Objection = command is { Action: OperatorAction.Move, Force: true } ? "" : preview.Objection,
     };
 
-    private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)
+    private static async Task<CommandOutcome> RunAsync(ClusterCommand requested, string socket, CancellationToken stop)
     {
-        using var note = new InterruptionNote($"{asked}: interrupted, and may be done; see 'ocf status'");
+        using var note = new InterruptionNote($"{requested}: interrupted, and may be done; see 'ocf status'");
         try
         {
-            return await new Cluster(socket).Orders.RunAsync(asked, stop);
+            return await new Cluster(socket).Orders.RunAsync(requested, stop);
         }
         catch (NodeUnavailableException)
         {
-            throw LocalNode.NoNode(socket);
+            throw LocalNode.NoNodeFailure(socket);
         }
-        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
+        catch (Exception fault) when (ExitCode.FromException(fault) is { } code)
         {
             throw new CommandFailure(code, code switch
             {
-                _ when fault is RequestRefusedException { IsWithdrawn: true } => $"{asked}: {fault.Message}",
-                ExitCode.Unsatisfied => $"{asked}: refused, nothing was changed: {fault.Message}",
-                ExitCode.Indeterminate => $"{asked}: not known to be done: {fault.Message}; see 'ocf status'",
-                ExitCode.NoSuchObject => $"{asked}: {fault.Message}",
+                _ when fault is RequestRefusedException { IsWithdrawn: true } => $"{requested}: {fault.Message}",
+                ExitCode.Unsatisfied => $"{requested}: refused, nothing was changed: {fault.Message}",
+                ExitCode.Indeterminate => $"{requested}: not known to be done: {fault.Message}; see 'ocf status'",
+                ExitCode.NoSuchObject => $"{requested}: {fault.Message}",
                 _ => fault.Message,
             });
         }
     }
 
-    private static void Report(ClusterCommand asked, CommandOutcome outcome, Terminal terminal)
+    private static void PrintOutcome(ClusterCommand requested, CommandOutcome outcome, Terminal terminal)
     {
         // A restart fails if the resource does not run afterwards, because that is its only result. Other commands
         // leave a decision that stays in force.
-        if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
+        if (requested is { Action: OperatorAction.Restart, Resource: { } id }
+            && outcome is (_, { } status, { } obstacle)
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
-            throw new CommandFailure(ExitCode.NotReached, $"{asked}: it does not run: {obstacle}");
-        var end = "nothing to change";
-        if (outcome.HasChanged) end = asked.NoWait || FallsShort(asked, outcome.Status) ? "accepted" : "done";
+            throw new CommandFailure(ExitCode.NotReached, $"{requested}: it does not run: {obstacle}");
+        var result = "nothing to change";
+        if (outcome.HasChanged)
+            result = requested.NoWait || FallsShort(requested, outcome.Status) ? "accepted" : "done";
         // If the cluster chose the target of a switchover, name it.
-        if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
-            end += (from resource in outcome.Status?.Resources ?? []
+        if (requested is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
+            result += (from resource in outcome.Status?.Resources ?? []
                     where resource.IsPartOf(clone)
                     from primary in resource.CompetingInstances
                     select $", {primary.Node} is the primary").FirstOrDefault();
-        terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
+        terminal.Output.WriteLine($"{requested}: {result}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
     }
 }

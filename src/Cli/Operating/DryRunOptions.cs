@@ -14,10 +14,10 @@ internal static class DryRunOptions
     /// <summary>Adds the options to this command and all its subcommands, wherever <c>--dry-run</c> exists.</summary>
     public static void AddTo(Command command)
     {
-        foreach (var inner in command.Subcommands) AddTo(inner);
-        if (!Has(command, DryRun)) return;
-        command.Add(new Format());
-        if (!Has(command, Yes))
+        foreach (var subcommand in command.Subcommands) AddTo(subcommand);
+        if (!HasOption(command, DryRun)) return;
+        command.Add(new FormatChoice());
+        if (!HasOption(command, Yes))
             command.Add(new Option<bool>(Yes) { Description = "Do not ask on a terminal, only warn" });
     }
 
@@ -26,16 +26,16 @@ internal static class DryRunOptions
         ParseResult parsed, Terminal terminal, InvocationConfiguration configuration)
     {
         var command = parsed.CommandResult.Command;
-        var format = command.Options.OfType<Format>().FirstOrDefault();
+        var format = command.Options.OfType<FormatChoice>().FirstOrDefault();
         // The action differs from the command's own if the command line asks for help or has a parse error.
         if (format is null || parsed.Action != command.Action) return await parsed.InvokeAsync(configuration);
-        if (!IsOff(Yes)) terminal.MayAsk = false;
+        if (!IsFlagOff(Yes)) terminal.MayPrompt = false;
         if (parsed.GetValue(format) != "json") return await parsed.InvokeAsync(configuration);
-        if (IsOff(DryRun)) throw new CommandFailure(ExitCode.Usage, "only a dry run has JSON; add --dry-run");
+        if (IsFlagOff(DryRun)) throw new CommandFailure(ExitCode.Usage, "only a dry run has JSON; add --dry-run");
         return await InvokeWithJsonAsync(parsed, terminal, configuration);
 
         // Look only at this command's options, because its parent may have one of the same name.
-        bool IsOff(string name) =>
+        bool IsFlagOff(string name) =>
             command.Options.OfType<Option<bool>>().Any(each => each.Name == name && !parsed.GetValue(each));
     }
 
@@ -71,12 +71,12 @@ internal static class DryRunOptions
         }
     }
 
-    private static bool Has(Command command, string option) => command.Options.Any(each => each.Name == option);
+    private static bool HasOption(Command command, string option) => command.Options.Any(each => each.Name == option);
 
     /// <summary>The <c>--output-as</c> option of a dry run. Its own type lets it be found among the options.</summary>
-    public sealed class Format : Option<string>
+    public sealed class FormatChoice : Option<string>
     {
-        public Format()
+        public FormatChoice()
             : base("--output-as", "-o")
         {
             Description = "Of a dry run: text or json";

@@ -18,56 +18,59 @@ internal static class ImpliedCommands
     /// its group, and the operator is notified of the other members.
     /// </summary>
     public static async Task<ClusterCommand> ResolveAsync(
-        ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
+        ClusterCommand command, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
     {
-        var isForGroups = asked.Action is OperatorAction.Manage or OperatorAction.Unmanage;
-        if (asked.Resource is not { } name) return asked;
-        if (!isForGroups && ResourceTree.WithoutCloneEnding(name) is null) return asked;
+        var appliesToWholeGroup = command.Action is OperatorAction.Manage or OperatorAction.Unmanage;
+        if (command.Resource is not { } name) return command;
+        if (!appliesToWholeGroup && ResourceTree.StripCloneSuffix(name) is null) return command;
         var status = await LocalNode.StatusAsync(socket, stop);
-        var id = status.Resolve(name);
+        var id = status.ResolveCloneName(name);
         var member = status.Resources.FirstOrDefault(each => each.Id == id && each.Group != id);
-        if (!isForGroups || member is null) return asked with { Resource = id };
-        var others = string.Join(
+        if (!appliesToWholeGroup || member is null) return command with { Resource = id };
+        var otherMembers = string.Join(
             ", ", from each in status.Resources where each.Group == member.Group && each.Id != id select each.Id);
-        var whole = asked with { Resource = member.Group };
-        if (others == "") return whole;
+        var groupCommand = command with { Resource = member.Group };
+        if (otherMembers == "") return groupCommand;
         // Another administrator may be working on one of the others, which the cluster would now restart.
-        var isHarmful = asked.Action == OperatorAction.Manage && !member.IsManaged && !isDryRun;
-        var text = $"{asked.Action.ToString().ToLowerInvariant()} the whole group {member.Group}, and so {others} too";
+        var isHarmful = command.Action == OperatorAction.Manage && !member.IsManaged && !isDryRun;
+        var text =
+            $"{command.Action.ToString().ToLowerInvariant()} the whole group {member.Group}, and so {otherMembers} too";
         if (isHarmful)
-            Previews.Confirm($"{asked}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
-        else terminal.Error.WriteLine($"note: {asked}: the cluster will {text}");
-        return whole;
+            Previews.Confirm($"{command}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
+        else terminal.Error.WriteLine($"note: {command}: the cluster will {text}");
+        return groupCommand;
     }
 
     /// <summary>
     /// Expands a command whose resource or node is omitted into the commands to send, in order. Also refuses the
     /// restart of a disabled resource.
     /// </summary>
-    public static async Task<ClusterCommand[]> OfAsync(ClusterCommand asked, string socket, CancellationToken stop)
+    public static async Task<ClusterCommand[]> ExpandAsync(
+        ClusterCommand command, string socket, CancellationToken stop)
     {
-        switch (asked)
+        switch (command)
         {
             // Without a resource, refresh applies to all resources, and cleanup to all that have failed.
-            case { Resource: null } when MayOmitResource(asked.Action):
+            case { Resource: null } when MayOmitResource(command.Action):
                 return
                 [
                     .. from each in (await LocalNode.StatusAsync(socket, stop)).Resources
-                       where asked.Action == OperatorAction.Refresh || each.Instances.Any(HasFailed)
-                       select asked with { Resource = each.Id },
+                       where command.Action == OperatorAction.Refresh || each.Instances.Any(HasFailed)
+                       select command with { Resource = each.Id },
                 ];
             // Without a node, both move and ban mean a ban from the node on which the resource runs now.
             case { Action: OperatorAction.Move or OperatorAction.Ban, Resource: { } id, Node: null }:
-                var node = NodeOf(asked, await PartsOfAsync(id, socket, stop));
-                var isMove = asked is { Action: OperatorAction.Move, Force: false };
-                var ban = asked with { Action = OperatorAction.Ban, Node = node, IsMove = isMove, Force = false };
-                if (isMove) await CheckMovesAsync(asked, ban, id, socket, stop);
+                var node = GetOnlyRunningNode(command, await GetResourcesAsync(id, socket, stop));
+                var isMove = command is { Action: OperatorAction.Move, Force: false };
+                var ban = command with { Action = OperatorAction.Ban, Node = node, IsMove = isMove, Force = false };
+                if (isMove) await EnsureCanMoveAsync(command, ban, id, socket, stop);
                 return [ban];
             case { Action: OperatorAction.Restart, Resource: { } id }
-                when await PartsOfAsync(id, socket, stop) is [_, ..] parts && parts.All(each => each.IsDisabled):
-                throw Refusal(asked, $"it is disabled; start it with 'ocf resource enable {id}'");
+                when await GetResourcesAsync(id, socket, stop) is [_, ..] resources
+                    && resources.All(each => each.IsDisabled):
+                throw Refusal(command, $"it is disabled; start it with 'ocf resource enable {id}'");
             default:
-                return [asked];
+                return [command];
         }
     }
 
@@ -76,36 +79,38 @@ internal static class ImpliedCommands
             or { State: ResourceState.Failed or ResourceState.StopFailed };
 
     /// <summary>Returns the status of the resource with this id, or of the members of the group with it.</summary>
-    private static async Task<ResourceSummary[]> PartsOfAsync(string id, string socket, CancellationToken stop) =>
+    private static async Task<ResourceSummary[]> GetResourcesAsync(string id, string socket, CancellationToken stop) =>
         [.. (await LocalNode.StatusAsync(socket, stop)).Resources.Where(each => each.IsPartOf(id))];
 
     /// <summary>Returns the only node on which the resources run. Throws if there is none, or more than one.</summary>
-    private static string NodeOf(ClusterCommand asked, ResourceSummary[] parts)
+    private static string GetOnlyRunningNode(ClusterCommand command, ResourceSummary[] resources)
     {
-        if (parts.Length == 0)
-            throw new CommandFailure(ExitCode.NoSuchObject, $"{asked}: there is no such resource or group");
-        return parts.SelectMany(each => each.RunsOn).Distinct().ToList() switch
+        if (resources.Length == 0)
+            throw new CommandFailure(ExitCode.NoSuchObject, $"{command}: there is no such resource or group");
+        return resources.SelectMany(each => each.RunsOn).Distinct().ToList() switch
         {
-            [var only] => only,
-            [] => throw Refusal(asked, "it does not run; name a node"),
-            var all => throw Refusal(asked, $"it runs on {string.Join(", ", all)}; name a node"),
+            [var onlyNode] => onlyNode,
+            [] => throw Refusal(command, "it does not run; name a node"),
+            var nodes => throw Refusal(command, $"it runs on {string.Join(", ", nodes)}; name a node"),
         };
     }
 
     /// <summary>
     /// Refuses a move if no other node would run the resource. The ban that implements the move would stop it instead.
     /// </summary>
-    private static async Task CheckMovesAsync(
-        ClusterCommand asked, ClusterCommand ban, string id, string socket, CancellationToken stop)
+    private static async Task EnsureCanMoveAsync(
+        ClusterCommand command, ClusterCommand ban, string id, string socket, CancellationToken stop)
     {
-        var parts = await PartsOfAsync(id, socket, stop);
-        var steps = await LocalNode.CallAsync(socket, (cluster, end) => cluster.Preview.CommandAsync(ban, end), stop);
-        var actsOnOtherNode = steps.Any(step => step.Node != ban.Node && parts.Any(each => each.Id == step.Resource));
+        var resources = await GetResourcesAsync(id, socket, stop);
+        var steps = await LocalNode.CallAsync(
+            socket, (cluster, cancellation) => cluster.Preview.CommandAsync(ban, cancellation), stop);
+        var actsOnOtherNode =
+            steps.Any(step => step.Node != ban.Node && resources.Any(each => each.Id == step.Resource));
         if (!actsOnOtherNode)
             throw Refusal(
-                asked, $"no other node would run it; 'ocf why {id}' explains, 'ocf resource clear {id}' lifts bans");
+                command, $"no other node would run it; 'ocf why {id}' explains, 'ocf resource clear {id}' lifts bans");
     }
 
-    private static CommandFailure Refusal(ClusterCommand asked, string why) =>
-        new(ExitCode.Unsatisfied, $"{asked}: refused, nothing was changed: {why}");
+    private static CommandFailure Refusal(ClusterCommand command, string reason) =>
+        new(ExitCode.Unsatisfied, $"{command}: refused, nothing was changed: {reason}");
 }

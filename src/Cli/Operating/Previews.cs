@@ -3,17 +3,17 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>Prints dry runs, and asks or warns before a command whose dry run finds harm.</summary>
-/// <param name="what">The command, such as "move vip bob".</param>
-internal sealed class Previews(string what, string? socket, Terminal terminal, CancellationToken stop)
+/// <param name="commandText">The command, such as "move vip bob".</param>
+internal sealed class Previews(string commandText, string? socket, Terminal terminal, CancellationToken stop)
 {
     /// <summary>
     /// How long the check before a command may take. An unresponsive member must not delay the command that is meant to
     /// fence it.
     /// </summary>
-    private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>The result of a check that timed out. It counts as harmful, so that the operator is warned.</summary>
-    private static readonly Previewed Unchecked = new(OperatorOutcome.Unknown, Previewed.NotKnown, Steps: [])
+    private static readonly Previewed TimedOutPreview = new(OperatorOutcome.Unknown, Previewed.NotKnown, Steps: [])
     {
         Consequences =
             [new(Kind: "", "act without a check of the consequences, as a node does not answer", IsHarmful: true)],
@@ -21,33 +21,34 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
 
     /// <summary>Prints the result of a dry run.</summary>
     /// <param name="lines">Lines to print instead of the preview's steps.</param>
-    public static void Print(string what, Previewed preview, Terminal terminal, IEnumerable<string>? lines = null)
+    public static void Print(
+        string commandText, Previewed preview, Terminal terminal, IEnumerable<string>? lines = null)
     {
         if (preview.Objection != "")
-            throw new CommandFailure(ExitCode.Unsatisfied, $"{what}: would be refused: {preview.Objection}");
+            throw new CommandFailure(ExitCode.Unsatisfied, $"{commandText}: would be refused: {preview.Objection}");
         var report = terminal.DryRun;
-        report.Changes = report.Changes == true || !preview.IsSoAlready;
+        report.WouldChange = report.WouldChange == true || !preview.IsSoAlready;
         report.Steps.AddRange(preview.Steps);
         report.Consequences.AddRange(preview.Consequences);
         var stepLines = lines ?? preview.Steps.Select(step => $"{step}");
-        string[] all = [.. stepLines, .. preview.Consequences.Select(each => each.Text)];
-        terminal.Output.WriteLine($"{what}: the cluster would {(all is [] ? "do nothing" : "do this:")}");
-        foreach (var line in all) terminal.Output.WriteLine($"  {line}");
+        string[] allLines = [.. stepLines, .. preview.Consequences.Select(each => each.Text)];
+        terminal.Output.WriteLine($"{commandText}: the cluster would {(allLines is [] ? "do nothing" : "do this:")}");
+        foreach (var line in allLines) terminal.Output.WriteLine($"  {line}");
     }
 
     /// <summary>
     /// Warns of harmful consequences and, on a terminal, asks for confirmation. Throws if the user declines. A script
     /// always continues.
     /// </summary>
-    public static void Confirm(string what, IEnumerable<Consequence> consequences, Terminal terminal)
+    public static void Confirm(string commandText, IEnumerable<Consequence> consequences, Terminal terminal)
     {
-        var harm = consequences.Where(each => each.IsHarmful).ToList();
-        foreach (var each in harm) terminal.Error.WriteLine($"warning: {what}: the cluster will {each.Text}");
-        if (harm.Count == 0 || !terminal.MayAsk) return;
+        var harmful = consequences.Where(each => each.IsHarmful).ToList();
+        foreach (var each in harmful) terminal.Error.WriteLine($"warning: {commandText}: the cluster will {each.Text}");
+        if (harmful.Count == 0 || !terminal.MayPrompt) return;
         terminal.Error.Write("Continue? [y/N] ");
         if (terminal.Input.ReadLine()?.Trim().ToLowerInvariant() is not ("y" or "yes"))
             throw new CommandFailure(
-                ExitCode.Unsatisfied, $"{what}: not confirmed, nothing was changed; --yes skips the question");
+                ExitCode.Unsatisfied, $"{commandText}: not confirmed, nothing was changed; --yes skips the question");
     }
 
     /// <summary>Asks the node for a dry run. Throws if the request is refused or the outcome is unknown.</summary>
@@ -60,22 +61,22 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         }
         catch (CommandFailure fault) when (fault.ExitCode != ExitCode.NotConnected)
         {
-            throw new CommandFailure(fault.ExitCode, $"{what}: {fault.Message}");
+            throw new CommandFailure(fault.ExitCode, $"{commandText}: {fault.Message}");
         }
 
-        var known = string.Concat(answer.Consequences.Select(each => $"; it would {each.Text}"));
+        var knownConsequences = string.Concat(answer.Consequences.Select(each => $"; it would {each.Text}"));
         if (answer.Outcome == OperatorOutcome.Done) return answer;
         var exitCode = answer.Outcome == OperatorOutcome.Refused ? ExitCode.NoSuchObject : ExitCode.Indeterminate;
-        throw new CommandFailure(exitCode, $"{what}: {answer.Why}{known}");
+        throw new CommandFailure(exitCode, $"{commandText}: {answer.Why}{knownConsequences}");
     }
 
     /// <summary>
     /// Does a dry run, and confirms harmful consequences. If the dry run fails, the command proceeds, because it will
     /// either report the same fault or work without quorum.
     /// </summary>
-    public async Task GuardAsync(PreviewRequest request)
+    public async Task ConfirmIfHarmfulAsync(PreviewRequest request)
     {
-        if (await TryGetAsync(request) is { Objection: "" } answer) Confirm(what, answer.Consequences, terminal);
+        if (await TryGetAsync(request) is { Objection: "" } answer) Confirm(commandText, answer.Consequences, terminal);
     }
 
     /// <summary>
@@ -85,7 +86,7 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     public async Task<Previewed?> TryGetAsync(PreviewRequest request)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(GuardTimeout);
+        limit.CancelAfter(CheckTimeout);
         try
         {
             return await ReadAsync(request, limit.Token);
@@ -93,10 +94,10 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         catch (CommandFailure)
         {
             var hasTimedOut = limit.IsCancellationRequested && !stop.IsCancellationRequested;
-            return hasTimedOut ? Unchecked : null;
+            return hasTimedOut ? TimedOutPreview : null;
         }
     }
 
     private Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken limit) =>
-        LocalNode.CallAsync(socket, (node, end) => node.Preview.ReadAsync(request, end), limit);
+        LocalNode.CallAsync(socket, (node, cancellation) => node.Preview.ReadAsync(request, cancellation), limit);
 }

@@ -10,5 +10,5 @@ internal static class SecondsOption
 
     public static Option<int> Create(string name, string description) =>
         NumberOption.Create(
-            name, "SECONDS", description, DefaultSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
+            name, "SECONDS", description, DefaultSeconds, max: (int)OrderGiven.MaxPatience.TotalSeconds);
 }

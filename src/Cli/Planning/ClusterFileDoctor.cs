@@ -22,76 +22,80 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     /// </param>
     public static IReadOnlyList<Finding> Examine(string path, string text, IDoctorTools? tools = null)
     {
-        var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path);
+        var readResult = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path);
         var source = new SourceText(path, text);
-        var findings = read.Diagnostics.Select(each => new Finding(
+        var findings = readResult.Diagnostics.Select(each => new Finding(
             path, each.Line, each.Column, each.Code, each.Severity == Severity.Error, each.Message, Cure: ""));
-        if (read.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
+        if (readResult.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
         {
             var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
-            var ofAgents = tools is null ? doctor.OfAgents() : [];
+            var agentFindings = tools is null ? doctor.CheckAgents() : [];
             findings =
             [
-                .. findings, .. doctor.OfNodes(), .. doctor.OfUnsafeSettings(), .. ofAgents,
-                .. doctor.OfQuorumPolicy(), .. doctor.OfModel(tools ?? new InstalledAgents()),
+                .. findings, .. doctor.CheckNodes(), .. doctor.CheckUnsafeSettings(), .. agentFindings,
+                .. doctor.CheckQuorumPolicy(), .. doctor.CheckTypedModel(tools ?? new InstalledAgents()),
             ];
         }
 
         return [.. findings.Distinct().OrderBy(each => (each.Line, each.Column))];
     }
 
-    private IEnumerable<Finding> OfNodes()
+    private IEnumerable<Finding> CheckNodes()
     {
         var members = cluster.MemberNodes;
         if (members.Count < 2) yield break;
-        foreach (var (key, kind, problem, remedy) in new QuorumSurvey(cluster).Findings())
-            yield return Warning(KeyIn(file, key), kind, problem, remedy);
+        foreach (var (key, kind, problem, remedy) in new QuorumSurvey(cluster).FindProblems())
+            yield return Warning(FindKeyPlace(file, key), kind, problem, remedy);
         if (cluster.NetworkCount == 1)
             yield return Warning(
-                KeyIn(file, "nodes"), "single-link", "the nodes have one network, so a broken cable costs a node",
+                FindKeyPlace(file, "nodes"), "single-link",
+                "the nodes have one network, so a broken cable costs a node",
                 "name two 'networks', and give each node an address in both");
         if (cluster.Properties.FencingEnabled && PairLead.IsTied(cluster))
             yield return Warning(
-                KeyIn(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",
+                FindKeyPlace(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",
                 $"let only one node wait, as with 'delay: {{{cluster.NameOf(members.Lowest)}: 5s}}' on the devices");
     }
 
-    private IEnumerable<Finding> OfUnsafeSettings() =>
-        from setting in UnsafeSetting.In(cluster)
+    private IEnumerable<Finding> CheckUnsafeSettings() =>
+        from setting in UnsafeSetting.FindAll(cluster)
         where setting.Kind != UnsafeSetting.QuorumIgnored
-        let resource = setting.Resource is { } id ? Find(id) : null
-        let place = KeyIn(resource?.Find("params") ?? file.Find(setting.Section), setting.Key) ?? resource?.Place
-        select Warning(place ?? KeyIn(file, setting.Section), setting.Kind, setting.Problem, setting.Remedy);
+        let resource = setting.Resource is { } id ? FindResourceYaml(id) : null
+        let place = FindKeyPlace(resource?.Find("params") ?? file.Find(setting.Section), setting.Key) ?? resource?.Place
+        select Warning(place ?? FindKeyPlace(file, setting.Section), setting.Kind, setting.Problem, setting.Remedy);
 
-    private IEnumerable<Finding> OfAgents()
+    private IEnumerable<Finding> CheckAgents()
     {
         const string remedy = "install it on each node, or correct its name";
         using var agents = new AgentBench(root: null);
         foreach (var resource in cluster.Resources)
-            if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } why)
-                yield return Warning(KeyIn(Find(resource.Id), "agent"), "missing-agent", why, remedy);
+            if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } problem)
+                yield return Warning(
+                    FindKeyPlace(FindResourceYaml(resource.Id), "agent"), "missing-agent", problem, remedy);
 
         foreach (var resource in cluster.Resources.DistinctBy(each => each.Agent))
         {
-            foreach (var found in StandInSurvey.Of(resource.Agent))
-                yield return Warning(KeyIn(Find(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
+            foreach (var found in AgentCompatibilityCheck.FindProblems(resource.Agent))
+                yield return Warning(
+                    FindKeyPlace(FindResourceYaml(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
         }
 
         foreach (var resource in cluster.Resources.Where(each => each.IsPromotable && AgentNeeds.LacksDemote(each)))
             yield return Warning(
-                KeyIn(Find(resource.Id), "agent"), "stop-without-demote", AgentNeeds.WhyDemote,
+                FindKeyPlace(FindResourceYaml(resource.Id), "agent"), "stop-without-demote", AgentNeeds.DemoteReason,
                 "write 'on-fail: {monitor: demote}'");
 
-        foreach (var finding in OfServiceTimeouts(agents)) yield return finding;
+        foreach (var finding in CheckServiceTimeouts(agents)) yield return finding;
         using var devices = new FenceBench(cluster, folder: null);
         foreach (var device in cluster.Fencing)
         {
-            if (devices.WhyNotUsable(device) is not { } why) continue;
-            var place = KeyIn(DeviceTree.Find(file, device.Id), "agent");
+            if (devices.WhyNotUsable(device) is not { } problem) continue;
+            var place = FindKeyPlace(DeviceTree.Find(file, device.Id), "agent");
             if (device.IsWatchdog)
                 yield return Warning(
-                    place, "missing-device", why, "make it available on each node, or correct its path under 'params'");
-            else yield return Warning(place, "missing-agent", why, remedy);
+                    place, "missing-device", problem,
+                    "make it available on each node, or correct its path under 'params'");
+            else yield return Warning(place, "missing-agent", problem, remedy);
         }
     }
 
@@ -99,37 +103,37 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     /// Finds services whose stop timeout is too short. The checks shared with a CIB miss these, because they know only
     /// the meta-data of OCF agents.
     /// </summary>
-    private IEnumerable<Finding> OfServiceTimeouts(AgentBench agents)
+    private IEnumerable<Finding> CheckServiceTimeouts(AgentBench agents)
     {
         foreach (var resource in cluster.Resources)
         {
             if (AgentName.TryParse(resource.Agent) is not { IsService: true } name) continue;
             if (agents.DescribeAsync(name).Result.Description is not { } service) continue;
-            if (AdvisedTimeouts.UnmetForStop(resource, service) is not { } advised) continue;
-            var text = Find(resource.Id);
+            if (AdvisedTimeouts.FindUnmetStopTimeout(resource, service) is not { } advised) continue;
+            var resourceYaml = FindResourceYaml(resource.Id);
             yield return Warning(
-                KeyIn(text, "stop-timeout") ?? text?.Place, "short-timeout",
+                FindKeyPlace(resourceYaml, "stop-timeout") ?? resourceYaml?.Place, "short-timeout",
                 $"stop of '{resource.Id}' may take {TimeText.Write(resource.StopTimeout)}, and {name} asks for "
                 + $"{TimeText.Write(advised)}; a slower stop gets the node fenced",
                 $"write 'stop-timeout: {TimeText.Write(advised)}'");
         }
     }
 
-    private IEnumerable<Finding> OfQuorumPolicy()
+    private IEnumerable<Finding> CheckQuorumPolicy()
     {
         if (cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore) yield break;
         yield return Warning(
-            KeyIn(file.Find("properties"), "no-quorum-policy"), QuorumIgnored.Check.Kind, QuorumIgnored.Problem,
+            FindKeyPlace(file.Find("properties"), "no-quorum-policy"), QuorumIgnored.Check.Kind, QuorumIgnored.Problem,
             "remove 'no-quorum-policy'"
             + (cluster.Quorum.TwoNode ? "" : "; a pair needs 'two-node: true' under 'quorum' instead"));
     }
 
     /// <summary>Runs the checks that are shared with a CIB, and maps each mistake to its place in the file.</summary>
-    private IEnumerable<Finding> OfModel(IDoctorTools tools) =>
+    private IEnumerable<Finding> CheckTypedModel(IDoctorTools tools) =>
         from found in ClusterDoctor.Examine(cluster, tools)
         let mistake = found.Mistake
         where found.Kind != NoMonitor.Check.Kind || !IsWatched(mistake.Site.Resource?.Id ?? "")
-        let place = _places.Of(mistake.Site)
+        let place = _places.Locate(mistake.Site)
         select new Finding(
             path, place.Line, place.Column, found.Kind, mistake.IsError, mistake.Problem, mistake.ClusterFileRemedy);
 
@@ -140,7 +144,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     private bool IsWatched(string id) =>
         cluster.FindResource(id) is >= 0 and var index && cluster.Resources[index].IsWatched;
 
-    private YamlMapping? Find(string id) => _places.FindResource(id);
+    private YamlMapping? FindResourceYaml(string id) => _places.FindResource(id);
 
     private Finding Warning(Place? place, string kind, string problem, string remedy) =>
         new(path, place?.Line ?? 1, place?.Column ?? 1, kind, IsError: false, problem, remedy);

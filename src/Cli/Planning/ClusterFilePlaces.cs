@@ -24,7 +24,7 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
         select (Key: (kind, word), constraint)).ToLookup(each => each.Key, each => each.constraint);
 
     /// <summary>Returns the position of a key in a mapping; null if the node is not a mapping with that key.</summary>
-    public static Place? KeyIn(YamlNode? node, string? key) =>
+    public static Place? FindKeyPlace(YamlNode? node, string? key) =>
         (node as YamlMapping)?.Entries.FirstOrDefault(each => each.Key.Value == key)?.Key.Place;
 
     /// <summary>
@@ -43,12 +43,12 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
     /// Returns the most specific position for a mistake: its option, constraint, parameter or resource, or else the
     /// start of the file.
     /// </summary>
-    public Place Of(MistakeSite site)
+    public Place Locate(MistakeSite site)
     {
-        if (site.Resource is not { } resource) return KeyIn(file.Find("properties"), site.Option) ?? file.Place;
-        var text = FindResource(resource.IdInClusterFile) ?? FindResource(resource.FirstMember.Id);
+        if (site.Resource is not { } resource) return FindKeyPlace(file.Find("properties"), site.Option) ?? file.Place;
+        var resourceYaml = FindResource(resource.IdInClusterFile) ?? FindResource(resource.FirstMember.Id);
         return FindConstraint(site, resource.IdInClusterFile)?.Place
-            ?? KeyIn(text?.Find("params"), site.Parameter) ?? text?.Place ?? file.Place;
+            ?? FindKeyPlace(resourceYaml?.Find("params"), site.Parameter) ?? resourceYaml?.Place ?? file.Place;
     }
 
     private YamlMapping? FindConstraint(MistakeSite site, string id)

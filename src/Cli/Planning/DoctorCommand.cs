@@ -56,42 +56,44 @@ internal static class DoctorCommand
     /// <summary>Examines either one <c>cluster.yaml</c>, or a Pacemaker configuration with its Corosync file.</summary>
     private static IReadOnlyList<Finding> Examine(string[] paths, Terminal terminal)
     {
-        var files = ClusterSource.Texts(paths, terminal);
+        var files = ClusterSource.ReadFiles(paths, terminal);
         if (files is [var (path, text)] && InputFormat.MayBeYaml(text) && IsYaml(path, text))
             return ClusterFileDoctor.Examine(path, text);
-        var cib = CibFile.Among(files);
-        var corosync = InputFormat.Find(files, InputKind.Corosync);
+        var cib = CibFile.SelectFrom(files);
+        var corosync = InputFormat.FindFileOfKind(files, InputKind.Corosync);
         try
         {
-            var found = ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents());
+            var cibFindings = ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents());
             // Warn of the parts of the input that could not be converted to a CIB, unless they are only cosmetic.
             var inputWarnings =
                 from remark in cib.Remarks
                 where remark.Impact != ImportImpact.Cosmetic
                 select new Finding(
                     remark.File, remark.Line, Column: 1, "incomplete-input", IsError: false, remark.What, Cure: "");
-            return [.. inputWarnings, .. found.Where(cib.Supports).Select(cib.Locate)];
+            return [.. inputWarnings, .. cibFindings.Where(cib.IsReliable).Select(cib.Locate)];
         }
         catch (XmlException fault)
         {
-            throw cib.Failure(fault);
+            throw cib.ToCommandFailure(fault);
         }
     }
 
     private static bool IsYaml(string path, string text) => Path.GetExtension(path) is ".yaml" or ".yml"
-        || InputFormat.Of(text) == InputKind.Yaml;
+        || InputFormat.Detect(text) == InputKind.Yaml;
 
     private static void WriteText(IReadOnlyList<Finding> findings, Terminal terminal)
     {
         foreach (var each in findings)
         {
-            var word = each.IsError ? terminal.Bad("error") : "warning";
-            terminal.Output.WriteLine($"{each.File}:{each.Line}:{each.Column}: {word}: {each.Problem} [{each.Kind}]");
+            var severity = each.IsError ? terminal.ColorFailure("error") : "warning";
+            terminal.Output
+                .WriteLine($"{each.File}:{each.Line}:{each.Column}: {severity}: {each.Problem} [{each.Kind}]");
             if (each.Cure != "") terminal.Output.WriteLine($"    {each.Cure}");
         }
 
         var errors = findings.Count(each => each.IsError);
-        terminal.Error.WriteLine($"{Words.Count(errors, "error")}, {Words.Count(findings.Count - errors, "warning")}");
+        terminal.Error.WriteLine(
+            $"{HumanFormat.Count(errors, "error")}, {HumanFormat.Count(findings.Count - errors, "warning")}");
     }
 
     private static void WriteJson(IReadOnlyList<Finding> findings, Stream stream)

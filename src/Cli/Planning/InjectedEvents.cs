@@ -13,93 +13,94 @@ namespace Ocf.Cli;
 internal sealed record InjectedEvents
 {
     /// <summary>The nodes that come online.</summary>
-    public IReadOnlyList<string> Up { get; init; } = [];
+    public IReadOnlyList<string> JoiningNodes { get; init; } = [];
 
     /// <summary>The nodes that leave cleanly.</summary>
-    public IReadOnlyList<string> Down { get; init; } = [];
+    public IReadOnlyList<string> LeavingNodes { get; init; } = [];
 
     /// <summary>The nodes that are lost without leaving.</summary>
-    public IReadOnlyList<string> Failed { get; init; } = [];
+    public IReadOnlyList<string> FailedNodes { get; init; } = [];
 
-    public IReadOnlyList<InjectedFailure> Results { get; init; } = [];
+    public IReadOnlyList<InjectedFailure> OperationResults { get; init; } = [];
 
-    public IReadOnlyList<string> Granted { get; init; } = [];
+    public IReadOnlyList<string> GrantedTickets { get; init; } = [];
 
-    public IReadOnlyList<string> Revoked { get; init; } = [];
+    public IReadOnlyList<string> RevokedTickets { get; init; } = [];
 
-    public IReadOnlyList<string> Standby { get; init; } = [];
+    public IReadOnlyList<string> StandbyTickets { get; init; } = [];
 
-    public IReadOnlyList<string> Active { get; init; } = [];
+    public IReadOnlyList<string> ActivatedTickets { get; init; } = [];
 
     /// <summary>Overrides whether the cluster has quorum; null for no override.</summary>
     public bool? HasQuorum { get; init; }
 
     /// <summary>Returns a copy with the node names spelled as in the cluster.</summary>
-    public InjectedEvents For(SchedulerInput input)
+    public InjectedEvents NormalizeNodeNames(SchedulerInput input)
     {
         return this with
         {
-            Up = [.. Up.Select(Spell)],
-            Down = [.. Down.Select(Spell)],
-            Failed = [.. Failed.Select(Spell)],
-            Results = [.. Results.Select(result => result with { Node = Spell(result.Node) })],
+            JoiningNodes = [.. JoiningNodes.Select(Normalize)],
+            LeavingNodes = [.. LeavingNodes.Select(Normalize)],
+            FailedNodes = [.. FailedNodes.Select(Normalize)],
+            OperationResults = [.. OperationResults.Select(result => result with { Node = Normalize(result.Node) })],
         };
 
-        string Spell(string name) => NodeName.AsIn(input.Nodes.Select(node => node.Name), name);
+        string Normalize(string name) => NodeName.AsIn(input.Nodes.Select(node => node.Name), name);
     }
 
     /// <summary>
     /// Applies the events and returns the plan. An Ocf cluster is planned as its own manager would, and a CIB as
     /// Pacemaker would.
     /// </summary>
-    public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> configuration)
+    public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> getConfiguration)
     {
-        var supposed = Apply(input);
-        if (!ExportedSituation.HasAttributes(input)) return Scheduler.Plan(supposed);
-        var cluster = configuration();
-        var forecast = new Forecast(ExportedSituation.Read(cluster, supposed));
-        forecast.Join(Nodes(Up));
-        foreach (var result in Results) result.Apply(forecast, cluster);
-        forecast.Leave(Nodes(Down));
-        forecast.Lose(Nodes(Failed));
+        var modifiedInput = Apply(input);
+        if (!ExportedSituation.HasAttributes(input)) return Scheduler.Plan(modifiedInput);
+        var cluster = getConfiguration();
+        var forecast = new Forecast(ExportedSituation.Read(cluster, modifiedInput));
+        forecast.Join(ToNodeSet(JoiningNodes));
+        foreach (var result in OperationResults) result.Apply(forecast, cluster);
+        forecast.Leave(ToNodeSet(LeavingNodes));
+        forecast.Lose(ToNodeSet(FailedNodes));
         return forecast.Run(HasQuorum);
 
-        NodeSet Nodes(IEnumerable<string> names) =>
+        NodeSet ToNodeSet(IEnumerable<string> names) =>
             names.Select(cluster.FindNode).OfType<NodeId>().Aggregate(NodeSet.Empty, (nodes, node) => nodes + node);
     }
 
     private SchedulerInput Apply(SchedulerInput input)
     {
-        foreach (var node in Up.Concat(Down).Concat(Failed))
+        foreach (var node in JoiningNodes.Concat(LeavingNodes).Concat(FailedNodes))
             if (!input.Nodes.Any(known => known.Name == node))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{node}'");
-        var supposed = input with
+        var modifiedInput = input with
         {
             HasQuorum = HasQuorum ?? input.HasQuorum,
             // Guests and remote nodes may be missing from the node list. Keep the order of the records, which
             // determines the numbers of instances.
-            Status = [.. input.Status.Concat(Unrecorded(input)).Select(Record)],
-            Tickets = [.. TicketIds().Select(FindOrCreateTicket).Select(Ticket)],
+            Status = [.. input.Status.Concat(CreateMissingRecords(input)).Select(ApplyNodeEvents)],
+            Tickets = [.. TicketIds().Select(FindOrCreateTicket).Select(ApplyTicketEvents)],
         };
-        return Results.Aggregate(supposed, (before, result) => result.Apply(before));
+        return OperationResults.Aggregate(modifiedInput, (before, result) => result.Apply(before));
 
         IEnumerable<string> TicketIds() =>
-            input.Tickets.Select(ticket => ticket.Id).Union(Granted).Union(Revoked).Union(Standby).Union(Active);
+            input.Tickets.Select(ticket => ticket.Id).Union(GrantedTickets).Union(RevokedTickets).Union(StandbyTickets)
+                .Union(ActivatedTickets);
 
         TicketState FindOrCreateTicket(string id) => input.Tickets.FirstOrDefault(known => known.Id == id)
             ?? new TicketState(id, Granted: false, Standby: false);
     }
 
-    private TicketState Ticket(TicketState ticket)
+    private TicketState ApplyTicketEvents(TicketState ticket)
     {
-        if (Granted.Contains(ticket.Id)) ticket = ticket with { Granted = true };
-        if (Revoked.Contains(ticket.Id)) ticket = ticket with { Granted = false };
-        if (Standby.Contains(ticket.Id)) ticket = ticket with { Standby = true };
-        return Active.Contains(ticket.Id) ? ticket with { Standby = false } : ticket;
+        if (GrantedTickets.Contains(ticket.Id)) ticket = ticket with { Granted = true };
+        if (RevokedTickets.Contains(ticket.Id)) ticket = ticket with { Granted = false };
+        if (StandbyTickets.Contains(ticket.Id)) ticket = ticket with { Standby = true };
+        return ActivatedTickets.Contains(ticket.Id) ? ticket with { Standby = false } : ticket;
     }
 
     /// <summary>Creates an offline status record for each configured node that has no record yet.</summary>
-    private static IEnumerable<NodeRecord> Unrecorded(SchedulerInput input) =>
+    private static IEnumerable<NodeRecord> CreateMissingRecords(SchedulerInput input) =>
         from node in input.Nodes
         where !input.Status.Any(known => known.Id == node.Id || known.Name == node.Name)
         select new NodeRecord(
@@ -115,14 +116,14 @@ internal sealed record InjectedEvents
             Attributes: [],
             Resources: []);
 
-    private NodeRecord Record(NodeRecord record)
+    private NodeRecord ApplyNodeEvents(NodeRecord record)
     {
-        if (Up.Contains(record.Name))
+        if (JoiningNodes.Contains(record.Name))
             record = record with { InCluster = true, ProcessOnline = true, Join = "member", Expected = "member" };
-        if (Down.Contains(record.Name))
+        if (LeavingNodes.Contains(record.Name))
             record = record with { InCluster = false, ProcessOnline = false, Join = "down", Expected = "down" };
         // A lost node is offline although it is still expected to be a member, which makes it unclean.
-        if (Failed.Contains(record.Name))
+        if (FailedNodes.Contains(record.Name))
             record = record with { InCluster = false, ProcessOnline = false, Join = "member", Expected = "member" };
         return record;
     }

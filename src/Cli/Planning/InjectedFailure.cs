@@ -27,7 +27,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
 
     public static InjectedFailure Parse(string text)
     {
-        var match = Form().Match(text);
+        var match = OperationPattern().Match(text);
         if (!match.Success)
             throw new CommandFailure(
                 Cli.ExitCode.Usage, $"'{text}' is no operation, such as vip_monitor_10000@alice=7");
@@ -42,17 +42,19 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     {
         var record = input.Status.FirstOrDefault(each => each.Name == Node || each.Id == Node)
             ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no node '{Node}'");
-        var definition = input.Resources.SelectMany(All).FirstOrDefault(each => each.Id == BaseResourceId)
-            ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
-        var known = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
+        var definition =
+            input.Resources.SelectMany(SelfAndDescendants).FirstOrDefault(each => each.Id == BaseResourceId)
+                ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
+        var history = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
             Resource, definition.Class, definition.Provider, definition.Type, Container: null, Operations: []);
-        var changed = known with { Operations = [.. known.Operations.Where(IsOther), Result(input.Now, known)] };
-        var next = record with
+        var updatedHistory = history with { Operations =
+            [.. history.Operations.Where(IsOtherOperation), CreateOperationRecord(input.Now, history)] };
+        var updatedRecord = record with
         {
-            Resources = [.. record.Resources.Where(each => each.Id != Resource), changed],
-            Attributes = [Counted(input.Now, record), .. record.Attributes],
+            Resources = [.. record.Resources.Where(each => each.Id != Resource), updatedHistory],
+            Attributes = [CreateFailCountAttributes(input.Now, record), .. record.Attributes],
         };
-        return input with { Status = [.. input.Status.Select(each => each == record ? next : each)] };
+        return input with { Status = [.. input.Status.Select(each => each == record ? updatedRecord : each)] };
     }
 
     /// <summary>Reports this result to a forecast. Throws if the resource does not have the operation.</summary>
@@ -64,23 +66,24 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         List<AgentAction> actions = [AgentAction.Monitor, AgentAction.Start, AgentAction.Stop];
         if (cluster.Resources[index].IsPromotable) actions.AddRange(AgentAction.Promote, AgentAction.Demote);
         if (cluster.Resources[index].AllowsMigration) actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
-        var words = actions.ConvertAll(action => action.Word());
-        if (!words.Contains(Task))
+        var actionNames = actions.ConvertAll(action => action.Word());
+        if (!actionNames.Contains(Task))
             throw new CommandFailure(
-                Cli.ExitCode.Usage, $"'{Task}' is no operation of {Resource}; it has {string.Join(", ", words)}");
+                Cli.ExitCode.Usage, $"'{Task}' is no operation of {Resource}; it has {string.Join(", ", actionNames)}");
         if (cluster.FindNode(Node) is { } node)
-            forecast.Report(index, node, actions[words.IndexOf(Task)], IsProbe, ExitCode);
+            forecast.InjectResult(index, node, actions[actionNames.IndexOf(Task)], IsProbe, ExitCode);
     }
 
-    private static IEnumerable<ResourceDefinition> All(ResourceDefinition definition) =>
-        definition.Children.SelectMany(All).Prepend(definition);
+    private static IEnumerable<ResourceDefinition> SelfAndDescendants(ResourceDefinition definition) =>
+        definition.Children.SelectMany(SelfAndDescendants).Prepend(definition);
 
-    private bool IsOther(OperationRecord operation) => operation.Task != Task || operation.IntervalMs != IntervalMs;
+    private bool IsOtherOperation(OperationRecord operation) =>
+        operation.Task != Task || operation.IntervalMs != IntervalMs;
 
-    private OperationRecord Result(long now, ResourceRecord known)
+    private OperationRecord CreateOperationRecord(long now, ResourceRecord history)
     {
         var expectedCode = IsProbe ? NotRunningCode : SuccessCode;
-        var nextCall = known.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1;
+        var nextCall = history.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1;
         return new(
             $"{Resource}_last_failure_0", Task, IntervalMs, ExitCode, expectedCode, OperationStatus.Done, nextCall, now,
             Digest: null, RestartDigest: null, RestartParameters: null, MigrateSource: null, MigrateTarget: null);
@@ -90,13 +93,13 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     /// Creates the node attributes that record this failure. A failed start sets the fail count to infinity, and any
     /// other failure adds one.
     /// </summary>
-    private AttributeBlock Counted(long now, NodeRecord record)
+    private AttributeBlock CreateFailCountAttributes(long now, NodeRecord record)
     {
         var id = $"{BaseResourceId}#{Task}_{IntervalMs}";
-        var before = record.Attributes.SelectMany(block => block.Values)
+        var previousCount = record.Attributes.SelectMany(block => block.Values)
             .FirstOrDefault(pair => pair.Key == "fail-count-" + id).Value ?? "0";
         var count = Task == "start" ? "INFINITY"
-            : (Written.Score(before) + 1).ToString(CultureInfo.InvariantCulture);
+            : (Written.Score(previousCount) + 1).ToString(CultureInfo.InvariantCulture);
         return new AttributeBlock("injected", Score: 0, Rule: null,
         [
             KeyValuePair.Create("fail-count-" + id, count),
@@ -106,5 +109,5 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
 
     /// <summary>Matches <c>RESOURCE_TASK_INTERVAL@NODE=EXITCODE</c>, with one group for each part.</summary>
     [GeneratedRegex(@"^(\S+)_([a-z]+|migrate_to|migrate_from)_(\d+)@([^=]+)=(\d+)$")]
-    private static partial Regex Form();
+    private static partial Regex OperationPattern();
 }

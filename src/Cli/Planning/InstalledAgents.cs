@@ -10,7 +10,7 @@ internal sealed class InstalledAgents : IDoctorTools
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private readonly Dictionary<string, XElement?> _known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, XElement?> _metadataByPath = new(StringComparer.Ordinal);
 
     private static string Root => AgentHost.StandardRoot;
 
@@ -22,22 +22,24 @@ internal sealed class InstalledAgents : IDoctorTools
         var isHiddenOrEmpty = provider is "" or ['.', ..];
         if (isHiddenOrEmpty || $"{provider}{type}".AsSpan().ContainsAny('/', '\\')) return null;
         var path = Path.Combine(Root, "resource.d", provider, type);
-        if (_known.TryGetValue(path, out var metadata)) return metadata;
-        if (new AgentName(provider, type).IsBuiltIn) metadata = Ask(AgentCommands.Program, AgentName.BuiltInArgument);
-        else metadata = File.Exists(path) ? Ask(path) : null;
-        _known[path] = metadata;
+        if (_metadataByPath.TryGetValue(path, out var metadata)) return metadata;
+        if (new AgentName(provider, type).IsBuiltIn)
+            metadata = QueryMetadata(AgentCommands.Program, AgentName.BuiltInArgument);
+        else metadata = File.Exists(path) ? QueryMetadata(path) : null;
+        _metadataByPath[path] = metadata;
         return metadata;
     }
 
     /// <summary>Runs an agent's <c>meta-data</c> action and parses its output. Returns null if that fails.</summary>
-    private static XElement? Ask(string path, params string[] first)
+    private static XElement? QueryMetadata(string path, params string[] leadingArguments)
     {
         using var children = new ChildRunner();
         try
         {
-            var environment = Launch.Of([path], ("OCF_ROOT", Root)).Environment;
-            var agent = new ChildSpec(path, [.. first, "meta-data"], environment, Input: "", Timeout, IsUrgent: false);
-            var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaData }).Result.Output;
+            var environment = Launch.ForCommand([path], ("OCF_ROOT", Root)).Environment;
+            var agent = new ChildSpec(
+                path, [.. leadingArguments, "meta-data"], environment, Input: "", Timeout, IsUrgent: false);
+            var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaDataBytes }).Result.Output;
             using var reader = XmlReader.Create(
                 new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });
             return PlainText.Clean(XElement.Load(reader));

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class QuorumSurvey(ClusterConfiguration cluster)
 {
-    private const string AddWitness = "add an arbiter ('device' under 'quorum') or a quorum 'disk'";
+    private const string AddWitnessAdvice = "add an arbiter ('device' under 'quorum') or a quorum 'disk'";
 
     private readonly Electorate _electorate = Electorate.Of(cluster, cluster.MemberNodes);
 
@@ -45,7 +45,8 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
 
     /// <summary>The members without which the others have no quorum.</summary>
     public string[] CriticalNodes => cluster.MemberNodes.Count < 2 ? [] :
-        [.. cluster.MemberNodes.Select(node => node).Where(node => !Survives(NodeSet.Of(node))).Select(cluster.NameOf)];
+        [.. cluster.MemberNodes.Select(node => node).Where(node => !SurvivesLossOf(NodeSet.Of(node)))
+            .Select(cluster.NameOf)];
 
     /// <summary>Advice on how to make the cluster survive a tie, or the loss of a critical node or site.</summary>
     public string Remedy
@@ -53,11 +54,11 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         get
         {
             if (!CanTie || cluster.Quorum.Witness is not null) return "spread the 'votes' evenly over the nodes";
-            if (cluster.Quorum.HasRules) return $"{AddWitness} in place of the other quorum rules";
+            if (cluster.Quorum.HasRules) return $"{AddWitnessAdvice} in place of the other quorum rules";
             if (Sites.Count > 0) return "add an arbiter ('device' under 'quorum') at another site";
-            if (cluster.MemberNodes.Count > 2) return $"{AddWitness}, or write 'auto-tie-breaker: true' there";
-            if (cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent)) return AddWitness;
-            return $"{AddWitness}, or write 'two-node: true' there";
+            if (cluster.MemberNodes.Count > 2) return $"{AddWitnessAdvice}, or write 'auto-tie-breaker: true' there";
+            if (cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent)) return AddWitnessAdvice;
+            return $"{AddWitnessAdvice}, or write 'two-node: true' there";
         }
     }
 
@@ -70,29 +71,32 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         {
             if (Sites.Count > 0) return Sites.Count(site => _electorate.VotesOf(site.Nodes) > 0) % 2 == 0;
             // Collect twice the votes of every subset of the nodes. A tie is possible if one of these equals the total.
-            var sums = new HashSet<int> { 0 };
-            foreach (var node in cluster.Nodes) sums.UnionWith([.. sums.Select(sum => sum + 2 * node.Votes)]);
-            return sums.Contains(_electorate.VotesOf(cluster.MemberNodes));
+            var doubledSubsetVotes = new HashSet<int> { 0 };
+            foreach (var node in cluster.Nodes)
+                doubledSubsetVotes.UnionWith([.. doubledSubsetVotes.Select(sum => sum + 2 * node.Votes)]);
+            return doubledSubsetVotes.Contains(_electorate.VotesOf(cluster.MemberNodes));
         }
     }
 
     /// <summary>Whether the remaining members keep quorum when these nodes are lost.</summary>
-    public bool Survives(NodeSet lost) => default(QuorumForecast).WouldWin(cluster, cluster.MemberNodes - lost);
+    public bool SurvivesLossOf(NodeSet lost) => default(QuorumForecast).WouldWin(cluster, cluster.MemberNodes - lost);
 
     /// <summary>
     /// Returns the problems of the quorum rules, each with the key in the cluster file at which it is reported.
     /// </summary>
-    public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> Findings()
+    public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> FindProblems()
     {
-        var size = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.VotesOf(cluster.MemberNodes)} votes";
-        var critical = Sites.Where(site => !Survives(site.Nodes)).Select(site => $"the site {site.Name}")
-            .Concat(CriticalNodes).FirstOrDefault();
+        var sizeText = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.VotesOf(cluster.MemberNodes)} votes";
+        var firstCriticalVoter =
+            Sites.Where(site => !SurvivesLossOf(site.Nodes)).Select(site => $"the site {site.Name}")
+                .Concat(CriticalNodes).FirstOrDefault();
         if (HasUndecidedTie)
-            yield return ("nodes", "even-cluster", $"{size} can split into halves, and neither has quorum", Remedy);
-        else if (critical is not null)
-            yield return ("nodes", "critical-voter", $"without {critical} the other nodes have no quorum", Remedy);
+            yield return ("nodes", "even-cluster", $"{sizeText} can split into halves, and neither has quorum", Remedy);
+        else if (firstCriticalVoter is not null)
+            yield return ("nodes", "critical-voter", $"without {firstCriticalVoter} the other nodes have no quorum",
+                Remedy);
         if (_electorate.Witness == WitnessScope.Ties && Sites.Count == 0 && !CanTie)
-            yield return ("quorum", "idle-witness", $"{size} never tie, so the witness decides nothing",
+            yield return ("quorum", "idle-witness", $"{sizeText} never tie, so the witness decides nothing",
                 "remove it, or use an arbiter with 'algorithm: lms'");
         if (Disks.Count == 2)
             yield return ("quorum", "two-quorum-disks", "a vote needs both quorum disks", "list one or three");

@@ -13,7 +13,7 @@ internal static class ScheduleOutput
     {
         TransitionSummary.Write(schedule, output);
         output.WriteLine("Executing Cluster Transition:");
-        foreach (var action in schedule.Actions) output.WriteLine($"  * {Sentence(action)}");
+        foreach (var action in schedule.Actions) output.WriteLine($"  * {DescribeAction(action)}");
         output.WriteLine();
         output.WriteLine("Revised Cluster Status:");
         output.WriteLine("  * Full List of Resources:");
@@ -29,7 +29,7 @@ internal static class ScheduleOutput
         output.WriteLine();
     }
 
-    public static void WriteJson(Schedule schedule, IAftermath? aftermath, Stream stream)
+    public static void WriteJson(Schedule schedule, ISimulationReport? simulationReport, Stream stream)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();
@@ -50,7 +50,7 @@ internal static class ScheduleOutput
         foreach (var action in schedule.Actions.Where(action => !action.IsPseudo))
         {
             json.WriteStartObject();
-            json.WriteString("task", Task(action));
+            json.WriteString("task", FormatTask(action));
             json.WriteString("resource", action.Resource);
             json.WriteString("node", action.Node);
             if (action.Reason != "") json.WriteString("reason", action.Reason);
@@ -58,7 +58,7 @@ internal static class ScheduleOutput
         }
 
         json.WriteEndArray();
-        aftermath?.WriteJson(json);
+        simulationReport?.WriteJson(json);
         json.WriteEndObject();
     }
 
@@ -67,9 +67,9 @@ internal static class ScheduleOutput
         output.WriteLine("digraph \"g\" {");
         foreach (var action in schedule.Actions)
         {
-            output.WriteLine($"{DotId(action)} [ style=bold color=\"green\" fontcolor=\"{Colour(action)}\"]");
-            foreach (var first in action.After)
-                output.WriteLine($"{DotId(schedule.Actions[first])} -> {DotId(action)} [ style = bold]");
+            output.WriteLine($"{DotId(action)} [ style=bold color=\"green\" fontcolor=\"{FontColour(action)}\"]");
+            foreach (var predecessor in action.After)
+                output.WriteLine($"{DotId(schedule.Actions[predecessor])} -> {DotId(action)} [ style = bold]");
         }
 
         output.WriteLine("}");
@@ -82,16 +82,17 @@ internal static class ScheduleOutput
         var number => number.ToString(System.Globalization.CultureInfo.InvariantCulture),
     };
 
-    private static string Task(PlannedAction action) =>
+    private static string FormatTask(PlannedAction action) =>
         action.IntervalMs > 0 ? $"{action.Task}={action.IntervalMs}" : action.Task;
 
-    private static string Colour(PlannedAction action) => action.IsPseudo ? "orange" : "black";
+    private static string FontColour(PlannedAction action) => action.IsPseudo ? "orange" : "black";
 
     /// <summary>
     /// Returns the action's name as a quoted Graphviz id. The id is also the label, in which Graphviz interprets
     /// backslashes and entities, so those are escaped.
     /// </summary>
-    private static string DotId(PlannedAction action) => '"' + string.Concat(Name(action).Select(EscapeForDot)) + '"';
+    private static string DotId(PlannedAction action) =>
+        '"' + string.Concat(FormatActionName(action).Select(EscapeForDot)) + '"';
 
     private static string EscapeForDot(char character) => character switch
     {
@@ -100,10 +101,10 @@ internal static class ScheduleOutput
         _ => char.IsControl(character) ? $"&#{(int)character};" : $"{character}",
     };
 
-    private static string Name(PlannedAction action) =>
+    private static string FormatActionName(PlannedAction action) =>
         $"{action.Resource ?? "node"}_{action.Task}_{action.IntervalMs} {action.Node}".TrimEnd();
 
-    private static string Sentence(PlannedAction action)
+    private static string DescribeAction(PlannedAction action)
     {
         if (action.IsPseudo) return $"Pseudo action:   {action.Resource ?? action.Node}_{action.Task}_0";
         if (action.Task is "do_shutdown") return $"Cluster action:  do_shutdown on {action.Node}";
@@ -111,6 +112,6 @@ internal static class ScheduleOutput
             return $"Cluster action:  {action.Task} for {action.Resource} on {action.Node}";
         return action.Resource is null
             ? $"Fencing {action.Node} ({action.Task})"
-            : $"Resource action: {action.Resource,-15} {Task(action)} on {action.Node}";
+            : $"Resource action: {action.Resource,-15} {FormatTask(action)} on {action.Node}";
     }
 }

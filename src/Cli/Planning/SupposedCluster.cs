@@ -15,7 +15,7 @@ namespace Ocf.Cli;
 internal sealed record SupposedCluster(
     ClusterConfiguration Cluster, IReadOnlyDictionary<string, string> Names, IReadOnlyList<RecordedAction> History)
 {
-    private const string CloneEnding = "-clone";
+    private const string CloneSuffix = "-clone";
 
     /// <summary>
     /// The configuration without the operators' commands, because a forecast gets those from the resource manager.
@@ -23,14 +23,14 @@ internal sealed record SupposedCluster(
     public ClusterConfiguration Configured { get; private init; } = Cluster;
 
     /// <summary>Describes the cluster of a cluster file. The members of a clone map to the clone's name.</summary>
-    public static SupposedCluster Of(ClusterConfiguration cluster)
+    public static SupposedCluster Create(ClusterConfiguration cluster)
     {
         var names = cluster.Names.ToDictionary(name => name);
         foreach (var group in cluster.Groups)
         {
-            foreach (var one in group.Members) names[one.Id] = group.CloneOptions is null ? one.Id : group.Id;
+            foreach (var member in group.Members) names[member.Id] = group.CloneOptions is null ? member.Id : group.Id;
             names[group.Id] = group.Id;
-            if (group.CloneOptions is not null) names[group.Id + CloneEnding] = group.Id;
+            if (group.CloneOptions is not null) names[group.Id + CloneSuffix] = group.Id;
         }
 
         return new SupposedCluster(cluster, names, History: []);
@@ -39,50 +39,54 @@ internal sealed record SupposedCluster(
     /// <summary>
     /// Describes a running cluster. The operators' commands are treated as if they were in its cluster file.
     /// </summary>
-    public static SupposedCluster Of(ClusterConfiguration cluster, ClusterStatus status)
+    public static SupposedCluster Create(ClusterConfiguration cluster, ClusterStatus status)
     {
         var groups = cluster.Groups.Zip(
             status.Resources.DistinctBy(each => each.Group),
-            (group, now) => group with { Started = !now.IsDisabled, IsManaged = now.IsManaged });
+            (group, groupStatus) =>
+                group with { Started = !groupStatus.IsDisabled, IsManaged = groupStatus.IsManaged });
         // The bans and moves of operators have ids that start with "cli-". Moving a promotable clone moves its primary.
         var commandedLocations =
-            from order in status.Details.Bans.Concat(status.Details.Moves)
-            let clone = cluster.Groups[cluster.FindGroupWith(order.Resource)].CloneOptions
-            let word = order.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
-            where order.Id.StartsWith("cli-", StringComparison.Ordinal)
+            from placement in status.Details.Bans.Concat(status.Details.Moves)
+            let clone = cluster.Groups[cluster.FindGroupWith(placement.Resource)].CloneOptions
+            let rolePrefix = placement.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
+            where placement.Id.StartsWith("cli-", StringComparison.Ordinal)
             select new LocationConstraint(
-                $"{word}{order.Resource} on {order.Node}", [order.Resource], order.Node, order.Score,
-                word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []);
+                $"{rolePrefix}{placement.Resource} on {placement.Node}", [placement.Resource], placement.Node,
+                placement.Score,
+                rolePrefix == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []);
         var withCommands = cluster with
         {
             Groups = [.. groups],
             Locations = [.. cluster.Locations, .. commandedLocations],
         };
-        return Of(withCommands) with { Configured = cluster };
+        return Create(withCommands) with { Configured = cluster };
     }
 
     /// <summary>Adds constraints both to the cluster configuration and to the scheduler's input.</summary>
-    public (SupposedCluster Cluster, SchedulerInput Input) With(IEnumerable<string> constraints, SchedulerInput input)
+    public (SupposedCluster Cluster, SchedulerInput Input) WithConstraints(
+        IEnumerable<string> constraints, SchedulerInput input)
     {
-        var read = AddedConstraints.Read(Cluster, constraints.Select(WordsOf));
-        var own = read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--constraint: {read.FirstError}");
-        var next = this with { Cluster = Extended(Cluster), Configured = Extended(Configured) };
-        return (next, Add(ClusterDescription.Of(own), input));
+        var readResult = AddedConstraints.Read(Cluster, constraints.Select(SplitAndTranslate));
+        var added =
+            readResult.Value ?? throw new CommandFailure(ExitCode.Usage, $"--constraint: {readResult.FirstError}");
+        var next = this with { Cluster = WithAddedConstraints(Cluster), Configured = WithAddedConstraints(Configured) };
+        return (next, AppendConstraints(ClusterDescription.Of(added), input));
 
-        ClusterConfiguration Extended(ClusterConfiguration cluster) => cluster with
+        ClusterConfiguration WithAddedConstraints(ClusterConfiguration cluster) => cluster with
         {
-            Locations = [.. cluster.Locations, .. own.Locations],
-            Colocations = [.. cluster.Colocations, .. own.Colocations],
-            Orders = [.. cluster.Orders, .. own.Orders],
-            Tickets = [.. cluster.Tickets, .. own.Tickets],
+            Locations = [.. cluster.Locations, .. added.Locations],
+            Colocations = [.. cluster.Colocations, .. added.Colocations],
+            Orders = [.. cluster.Orders, .. added.Orders],
+            Tickets = [.. cluster.Tickets, .. added.Tickets],
         };
     }
 
     /// <summary>Appends the constraints of <paramref name="added"/> to the input, using the input's names.</summary>
-    private SchedulerInput Add(SchedulerInput added, SchedulerInput input)
+    private SchedulerInput AppendConstraints(SchedulerInput added, SchedulerInput input)
     {
         // A clone is listed before its children, so a search by name finds the clone first.
-        string[] ids = [.. input.Nodes.Select(node => node.Name), .. input.Resources.SelectMany(IdsOf)];
+        string[] ids = [.. input.Nodes.Select(node => node.Name), .. input.Resources.SelectMany(CollectIds)];
         return input with
         {
             Locations =
@@ -91,51 +95,53 @@ internal sealed record SupposedCluster(
                 // Skip the groups' own scores, which have no id and are already in the input.
                 .. added.Locations.Where(each => each.Id != "").Select(each => each with
                 {
-                    Resources = [Back(each.Resources[0])], Node = each.Node is null ? null : Back(each.Node),
+                    Resources = [ToInputName(each.Resources[0])],
+                    Node = each.Node is null ? null : ToInputName(each.Node),
                 }),
             ],
             Colocations =
             [
                 .. input.Colocations,
                 .. added.Colocations.Select(
-                    each => each with { Dependent = Back(each.Dependent), Primary = Back(each.Primary) }),
+                    each => each with { Dependent = ToInputName(each.Dependent), Primary = ToInputName(each.Primary) }),
             ],
             Orders =
             [
                 .. input.Orders,
                 .. added.Orders.Select(each => each with
                 {
-                    First = Back(each.First), Then = Back(each.Then),
-                    Sets = [.. each.Sets.Select(set => set with { Resources = [.. set.Resources.Select(Back)] })],
+                    First = ToInputName(each.First), Then = ToInputName(each.Then),
+                    Sets =
+                        [.. each.Sets.Select(set => set with { Resources = [.. set.Resources.Select(ToInputName)] })],
                 }),
             ],
             TicketConstraints =
             [
                 .. input.TicketConstraints,
-                .. added.TicketConstraints.Select(each => each with { Resource = Back(each.Resource) }),
+                .. added.TicketConstraints.Select(each => each with { Resource = ToInputName(each.Resource) }),
             ],
         };
 
         // Translates a name of the cluster back to the name in the scheduler's input.
-        string Back(string name) => Array.Find(ids, id => Names.GetValueOrDefault(id) == name)
-            ?? Array.Find(ids, id => Names.GetValueOrDefault(id) + CloneEnding == name) ?? name;
+        string ToInputName(string name) => Array.Find(ids, id => Names.GetValueOrDefault(id) == name)
+            ?? Array.Find(ids, id => Names.GetValueOrDefault(id) + CloneSuffix == name) ?? name;
     }
 
-    private static IEnumerable<string> IdsOf(ResourceDefinition each) =>
-        each.Children.SelectMany(IdsOf).Prepend(each.Id);
+    private static IEnumerable<string> CollectIds(ResourceDefinition definition) =>
+        definition.Children.SelectMany(CollectIds).Prepend(definition.Id);
 
     /// <summary>
     /// Splits a constraint into words, and translates the names of the scheduler's input to those of the cluster.
     /// Translation stops at a rule or a ticket.
     /// </summary>
-    private string[] WordsOf(string constraint)
+    private string[] SplitAndTranslate(string constraint)
     {
         var words = constraint.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         for (var i = 1; i < words.Length && words[i] is not ("if" or "needs"); i++)
         {
             // A word may have the form NAME=VALUE, of which only the name is translated.
             var name = words[i].Split('=')[0];
-            if (Names.TryGetValue(name, out var plain)) words[i] = plain + words[i][name.Length..];
+            if (Names.TryGetValue(name, out var clusterName)) words[i] = clusterName + words[i][name.Length..];
         }
 
         return words;

@@ -11,19 +11,19 @@ namespace Ocf.Cli;
 internal static class TransitionCommand
 {
     /// <summary>Stands in for the file name in messages when the input comes from the local node.</summary>
-    private const string Running = "the running cluster";
+    private const string RunningClusterLabel = "the running cluster";
 
     /// <param name="terminal">Where the command reads and prints.</param>
     /// <param name="simulator">Implements <c>--over-time</c>; null if this program has no simulator.</param>
     public static Command Create(Terminal terminal, EventSimulator? simulator)
     {
-        var argument = new Argument<string?>("FILE")
+        var fileArgument = new Argument<string?>("FILE")
         {
             Description = "A cluster.yaml, a CIB, a text of crmsh or pcs, or a crm_report folder; "
                 + "- reads the standard input",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var file = new Option<string>("--xml-file", "-x")
+        var xmlFile = new Option<string>("--xml-file", "-x")
         {
             Description = "The same, as crm_simulate names it",
             HelpName = "FILE",
@@ -35,7 +35,7 @@ internal static class TransitionCommand
             HelpName = "FORMAT",
         };
         format.AcceptOnlyFromAmong("text", "json", "dot");
-        var image = new Option<string>("--save-dotfile", "-D")
+        var dotFile = new Option<string>("--save-dotfile", "-D")
         {
             Description = "Write the steps to this file too, as a graph for dot",
             HelpName = "FILE",
@@ -49,26 +49,26 @@ internal static class TransitionCommand
         var options = new TransitionOptions();
         var command = new Command("simulate", "Show what a cluster would do next, without doing it")
         {
-            argument, file, live, socket, format, image, scores,
+            fileArgument, xmlFile, live, socket, format, dotFile, scores,
         };
         foreach (var option in options.All) command.Add(option);
         command.SetAction(parsed =>
         {
-            var source = parsed.GetValue(argument) ?? parsed.GetValue(file);
+            var source = parsed.GetValue(fileArgument) ?? parsed.GetValue(xmlFile);
             var hasFile = source is not null;
             if (hasFile == parsed.GetValue(live))
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
                 throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
-            var overTime = parsed.GetValue(options.OverTime) ? simulator ?? throw new TestbedNeeded() : null;
+            var overTimeSimulator = parsed.GetValue(options.OverTime) ? simulator ?? throw new TestbedNeeded() : null;
             if (source is null) RefuseCorosync(parsed.GetValue(options.Corosync));
-            var (input, cluster) = source is null
-                ? AskNode(parsed.GetValue(socket), options.Time(parsed), terminal)
-                : Read(source, parsed.GetValue(options.Corosync), options.Time(parsed), terminal);
-            var (schedule, aftermath) = Suppose(input, cluster, options, parsed, overTime);
-            if (parsed.GetValue(image) is { } path) Save(schedule, path);
-            Write(schedule, aftermath, parsed.GetValue(format), parsed.GetValue(scores), terminal);
+            var (input, createCluster) = source is null
+                ? ReadFromNode(parsed.GetValue(socket), options.GetTime(parsed), terminal)
+                : ReadFromFile(source, parsed.GetValue(options.Corosync), options.GetTime(parsed), terminal);
+            var (schedule, simulationReport) = PlanWithEvents(input, createCluster, options, parsed, overTimeSimulator);
+            if (parsed.GetValue(dotFile) is { } path) SaveDotFile(schedule, path);
+            Write(schedule, simulationReport, parsed.GetValue(format), parsed.GetValue(scores), terminal);
             return ExitCode.Success;
         });
         return command;
@@ -76,47 +76,49 @@ internal static class TransitionCommand
 
     /// <summary>
     /// Applies the constraints and events of the command line, plans, and runs the simulator if one is given.
-    /// <paramref name="make"/> is called only if needed, because importing a CIB prints remarks of its own.
+    /// <paramref name="createCluster"/> is called only if needed, because importing a CIB prints remarks of its own.
     /// </summary>
-    private static (Schedule Schedule, IAftermath? Report) Suppose(
-        SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed,
-        EventSimulator? overTime)
+    private static (Schedule Schedule, ISimulationReport? Report) PlanWithEvents(
+        SchedulerInput input, Func<SupposedCluster> createCluster, TransitionOptions options, ParseResult parsed,
+        EventSimulator? overTimeSimulator)
     {
-        var events = options.Events(parsed).For(input);
+        var events = options.GetEvents(parsed).NormalizeNodeNames(input);
         var cluster = default(SupposedCluster);
-        if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
+        if (parsed.GetValue(options.Constraints) is [_, ..] added)
+            (cluster, input) = createCluster().WithConstraints(added, input);
         var schedule = events.Plan(input, () => GetCluster().Configured);
-        return (schedule, overTime?.Invoke(GetCluster(), input, events));
+        return (schedule, overTimeSimulator?.Invoke(GetCluster(), input, events));
 
-        SupposedCluster GetCluster() => cluster ??= make();
+        SupposedCluster GetCluster() => cluster ??= createCluster();
     }
 
     private static void Write(
-        Schedule schedule, IAftermath? aftermath, string? format, bool showsScores, Terminal terminal)
+        Schedule schedule, ISimulationReport? simulationReport, string? format, bool showsScores, Terminal terminal)
     {
         if (format == "text" && showsScores) ScheduleOutput.WriteScores(schedule, terminal.Output);
-        if (format == "json") terminal.WriteBytes(stream => ScheduleOutput.WriteJson(schedule, aftermath, stream));
+        if (format == "json")
+            terminal.WriteBytes(stream => ScheduleOutput.WriteJson(schedule, simulationReport, stream));
         else if (format == "dot") ScheduleOutput.WriteDot(schedule, terminal.Output);
         else ScheduleOutput.WriteText(schedule, terminal.Output);
-        if (format == "text") aftermath?.WriteText(terminal.Output);
+        if (format == "text") simulationReport?.WriteText(terminal.Output);
     }
 
     /// <summary>Returns the state of the running cluster, and a function that fetches its configuration.</summary>
-    private static (SchedulerInput, Func<SupposedCluster>) AskNode(string? socket, long time, Terminal terminal)
+    private static (SchedulerInput, Func<SupposedCluster>) ReadFromNode(string? socket, long time, Terminal terminal)
     {
         // The node describes itself in CIB format, but the plan must follow Ocf's behaviour and not Pacemaker's.
-        var input = ReadCib([(Running, AskForCib())], time, terminal) with { IsOfPacemaker = false };
+        var input = ReadCib([(RunningClusterLabel, FetchCib())], time, terminal) with { IsOfPacemaker = false };
         var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
         return (input, FetchCluster);
 
         SupposedCluster FetchCluster()
         {
             var clusterFile = running.ReadAsync().GetAwaiter().GetResult().File;
-            var configuration = ConfigurationApplier.Read(clusterFile, Running).Cluster;
-            return SupposedCluster.Of(configuration, LocalNode.Status(socket));
+            var configuration = ConfigurationApplier.Read(clusterFile, RunningClusterLabel).Cluster;
+            return SupposedCluster.Create(configuration, LocalNode.Status(socket));
         }
 
-        string AskForCib()
+        string FetchCib()
         {
             try
             {
@@ -126,12 +128,12 @@ internal static class TransitionCommand
             }
             catch (CommandFailure failure) when (failure.ExitCode is not (ExitCode.NotConnected or ExitCode.Forbidden))
             {
-                throw new CommandFailure(ExitCode.Unsatisfied, $"{Running}: {failure.Message}");
+                throw new CommandFailure(ExitCode.Unsatisfied, $"{RunningClusterLabel}: {failure.Message}");
             }
         }
     }
 
-    private static void Save(Schedule schedule, string path)
+    private static void SaveDotFile(Schedule schedule, string path)
     {
         try
         {
@@ -147,21 +149,21 @@ internal static class TransitionCommand
     /// <summary>
     /// Reads a cluster file or a Pacemaker configuration. Returns its state, and a function that builds the cluster.
     /// </summary>
-    private static (SchedulerInput, Func<SupposedCluster>) Read(
+    private static (SchedulerInput, Func<SupposedCluster>) ReadFromFile(
         string path, string? corosync, long time, Terminal terminal)
     {
-        var files = ClusterSource.Texts([path], terminal);
+        var files = ClusterSource.ReadFiles([path], terminal);
         var text = files[0].Text;
         if (!InputFormat.MayBeYaml(text))
         {
-            if (corosync is not null) files = [.. files, .. ClusterSource.Texts([corosync], terminal)];
+            if (corosync is not null) files = [.. files, .. ClusterSource.ReadFiles([corosync], terminal)];
             return (ReadCib(files, time, terminal), Import);
         }
 
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
-        return (Resources.ClusterDescription.Settled(cluster, date), () => SupposedCluster.Of(cluster));
+        return (Resources.ClusterDescription.Settled(cluster, date), () => SupposedCluster.Create(cluster));
 
         SupposedCluster Import()
         {
@@ -178,7 +180,7 @@ internal static class TransitionCommand
 
     private static SchedulerInput ReadCib((string Path, string Text)[] files, long time, Terminal terminal)
     {
-        var file = CibFile.Among(files);
+        var file = CibFile.SelectFrom(files);
         var path = file.Path;
         if (!file.HasStatus)
             terminal.Error.WriteLine($"{path}: note: this text has no status, so its nodes are online and run nothing");
@@ -187,14 +189,14 @@ internal static class TransitionCommand
                 $"{path}:{each.Line}: {(each.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: {each.What}");
         try
         {
-            var cib = path == Running
+            var cib = path == RunningClusterLabel
                 ? CibReader.Read(file.Xml, time)
-                : CibReader.Read(file.Xml, time, checksStructure: true);
-            foreach (var (line, what) in cib.Unsupported)
-                terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {what}");
+                : CibReader.Read(file.Xml, time, validateStructure: true);
+            foreach (var (line, feature) in cib.Unsupported)
+                terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {feature}");
             if (file.HasStatus && cib.Input.Status.Count == 0)
                 terminal.Error.WriteLine($"{path}: note: its status is empty, so only a node of --node-up is online");
-            var online =
+            var onlineRecords =
                 from node in cib.Input.Nodes
                 where node.Kind == NodeKind.Member
                 select new NodeRecord(
@@ -209,11 +211,11 @@ internal static class TransitionCommand
                     UnderMaintenance: false,
                     Attributes: [],
                     Resources: []);
-            return file.HasStatus ? cib.Input : cib.Input with { Status = [.. online] };
+            return file.HasStatus ? cib.Input : cib.Input with { Status = [.. onlineRecords] };
         }
         catch (XmlException fault)
         {
-            throw file.Failure(fault);
+            throw file.ToCommandFailure(fault);
         }
     }
 }

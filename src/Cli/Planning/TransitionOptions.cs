@@ -6,15 +6,15 @@ namespace Ocf.Cli;
 internal sealed class TransitionOptions
 {
     private readonly Option<string[]> _up =
-        Names("--node-up", "-u", "NODE", "Suppose that this node comes online");
+        CreateListOption("--node-up", "-u", "NODE", "Suppose that this node comes online");
 
     private readonly Option<string[]> _down =
-        Names("--node-down", "-d", "NODE", "Suppose that this node leaves cleanly");
+        CreateListOption("--node-down", "-d", "NODE", "Suppose that this node leaves cleanly");
 
     private readonly Option<string[]> _failed =
-        Names("--node-fail", "-f", "NODE", "Suppose that this node is lost");
+        CreateListOption("--node-fail", "-f", "NODE", "Suppose that this node is lost");
 
-    private readonly Option<string[]> _results = Names(
+    private readonly Option<string[]> _results = CreateListOption(
         "--op-inject", "-i", "OPERATION", "Suppose that it ended so, as in vip_monitor_10000@alice=7");
 
     private readonly Option<string[]> _granted = new("--ticket-grant", "-g", "-w")
@@ -24,13 +24,13 @@ internal sealed class TransitionOptions
     };
 
     private readonly Option<string[]> _revoked =
-        Names("--ticket-revoke", "-r", "TICKET", "Suppose that it loses the ticket");
+        CreateListOption("--ticket-revoke", "-r", "TICKET", "Suppose that it loses the ticket");
 
     private readonly Option<string[]> _standby =
-        Names("--ticket-standby", "-b", "TICKET", "Suppose that it hands the ticket over");
+        CreateListOption("--ticket-standby", "-b", "TICKET", "Suppose that it hands the ticket over");
 
     private readonly Option<string[]> _active =
-        Names("--ticket-activate", "-e", "TICKET", "Suppose that it keeps the ticket");
+        CreateListOption("--ticket-activate", "-e", "TICKET", "Suppose that it keeps the ticket");
 
     private readonly Option<string> _quorum = new("--quorum", "-q")
     {
@@ -76,7 +76,7 @@ internal sealed class TransitionOptions
     /// Returns the time of <c>--set-datetime</c> in seconds since 1970. Zero means the time given in the file, or else
     /// now.
     /// </summary>
-    public long Time(ParseResult parsed)
+    public long GetTime(ParseResult parsed)
     {
         if (parsed.GetValue(_date) is not { } text) return 0;
         return Pacemaker.Durations.Date(text) is { } date
@@ -84,16 +84,16 @@ internal sealed class TransitionOptions
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no time, such as 2026-01-31T12:00:00Z");
     }
 
-    public InjectedEvents Events(ParseResult parsed) => new()
+    public InjectedEvents GetEvents(ParseResult parsed) => new()
     {
-        Up = parsed.GetValue(_up) ?? [],
-        Down = parsed.GetValue(_down) ?? [],
-        Failed = parsed.GetValue(_failed) ?? [],
-        Results = [.. (parsed.GetValue(_results) ?? []).Select(InjectedFailure.Parse)],
-        Granted = parsed.GetValue(_granted) ?? [],
-        Revoked = parsed.GetValue(_revoked) ?? [],
-        Standby = parsed.GetValue(_standby) ?? [],
-        Active = parsed.GetValue(_active) ?? [],
+        JoiningNodes = parsed.GetValue(_up) ?? [],
+        LeavingNodes = parsed.GetValue(_down) ?? [],
+        FailedNodes = parsed.GetValue(_failed) ?? [],
+        OperationResults = [.. (parsed.GetValue(_results) ?? []).Select(InjectedFailure.Parse)],
+        GrantedTickets = parsed.GetValue(_granted) ?? [],
+        RevokedTickets = parsed.GetValue(_revoked) ?? [],
+        StandbyTickets = parsed.GetValue(_standby) ?? [],
+        ActivatedTickets = parsed.GetValue(_active) ?? [],
         HasQuorum = parsed.GetValue(_quorum)?.ToLowerInvariant() switch
         {
             null => null,
@@ -103,6 +103,6 @@ internal sealed class TransitionOptions
         },
     };
 
-    private static Option<string[]> Names(string name, string letter, string value, string description) =>
-        new(name, letter) { Description = description, HelpName = value };
+    private static Option<string[]> CreateListOption(string name, string alias, string helpName, string description) =>
+        new(name, alias) { Description = description, HelpName = helpName };
 }

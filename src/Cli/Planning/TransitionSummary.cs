@@ -28,23 +28,23 @@ internal static class TransitionSummary
         var after = change.After;
         var from = string.Join(' ', before.Nodes);
         var to = string.Join(' ', after.Nodes);
-        var role = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
+        var rolePrefix = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
         if (from == "")
         {
             if (to == "") return [];
             return after.Role == Role.Promoted ? [("Promote", $"Stopped -> Promoted {to}")] : [("Start", to)];
         }
 
-        var left = before.Nodes.Except(after.Nodes).ToList();
-        if (VerbOf(change) is not { } verb) return left.Select(node => ("Stop", role + node));
+        var vacatedNodes = before.Nodes.Except(after.Nodes).ToList();
+        if (ChooseVerb(change) is not { } verb) return vacatedNodes.Select(node => ("Stop", rolePrefix + node));
         // The instance stays on a node where it was already active. Either it is in the middle of a migration, whose
         // source is the node that it leaves, or it is shown as staying in place.
-        var staysOnSomeNode = left.Count < before.Nodes.Count;
-        if (staysOnSomeNode) from = verb == "Migrate" && left is [var source] ? source : to;
+        var staysOnSomeNode = vacatedNodes.Count < before.Nodes.Count;
+        if (staysOnSomeNode) from = verb == "Migrate" && vacatedNodes is [var source] ? source : to;
         var where = (before.Role == after.Role, from == to) switch
         {
-            (true, true) => role + to,
-            (true, false) => $"{from} -> {to} {role}".TrimEnd(),
+            (true, true) => rolePrefix + to,
+            (true, false) => $"{from} -> {to} {rolePrefix}".TrimEnd(),
             (false, true) => $"{before.Role} -> {after.Role} {to}",
             (false, false) => $"{before.Role} {from} -> {after.Role} {to}",
         };
@@ -54,23 +54,23 @@ internal static class TransitionSummary
     /// <summary>
     /// Returns the verb for a change of an active instance, or null if the instance only stops or stays as it is.
     /// </summary>
-    private static string? VerbOf(InstanceChange change)
+    private static string? ChooseVerb(InstanceChange change)
     {
         var before = change.Before;
         var after = change.After;
         if (after.Nodes.Count == 0) return null;
-        if (Has("migrate_to") || Has("migrate_from")) return "Migrate";
-        if (Has("start") && change.HasFailed) return "Recover";
+        if (HasStep("migrate_to") || HasStep("migrate_from")) return "Migrate";
+        if (HasStep("start") && change.HasFailed) return "Recover";
         if (after.Nodes.Except(before.Nodes).Any()) return "Move";
-        return (Has("demote"), Has("promote")) switch
+        return (HasStep("demote"), HasStep("promote")) switch
         {
             (true, false) => "Demote",
             (false, true) => "Promote",
-            _ when Has("start") => "Restart",
+            _ when HasStep("start") => "Restart",
             (true, true) => "Re-promote",
-            _ => Has("reload-agent") || Has("reload") ? "Reload" : null,
+            _ => HasStep("reload-agent") || HasStep("reload") ? "Reload" : null,
         };
 
-        bool Has(string task) => change.Steps.Any(step => step.Task == task);
+        bool HasStep(string task) => change.Steps.Any(step => step.Task == task);
     }
 }

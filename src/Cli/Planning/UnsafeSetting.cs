@@ -10,9 +10,9 @@ namespace Ocf.Cli;
 /// <param name="Kind">The name of the doctor's check.</param>
 /// <param name="Section">The top-level key of the cluster file that contains the setting.</param>
 /// <param name="Key">The key within that section, or within the <c>params</c> of <see cref="Resource"/>.</param>
-/// <param name="Breaks">The ids of the invariants that it can break.</param>
+/// <param name="BrokenInvariants">The ids of the invariants that it can break.</param>
 internal sealed record UnsafeSetting(
-    string Kind, string Section, string? Key, string Problem, string Remedy, string[] Breaks)
+    string Kind, string Section, string? Key, string Problem, string Remedy, string[] BrokenInvariants)
 {
     /// <summary>
     /// The check for <c>no-quorum-policy: ignore</c>. The doctor reports it separately, even in a cluster without
@@ -21,7 +21,7 @@ internal sealed record UnsafeSetting(
     public const string QuorumIgnored = "quorum-ignored";
 
     /// <summary>The ids of the invariants that can break when a resource runs on two nodes at once.</summary>
-    private static readonly string[] DoubleRun = ["S1", "S2", "S14", "S16"];
+    private static readonly string[] DoubleRunInvariants = ["S1", "S2", "S14", "S16"];
 
     /// <summary>The only resource that the setting endangers, or null if it endangers all.</summary>
     public string? Resource { get; private init; }
@@ -32,17 +32,17 @@ internal sealed record UnsafeSetting(
     public string? Exemption { get; private init; }
 
     /// <summary>Returns the unsafe settings of a cluster. A cluster of one node has none.</summary>
-    public static IEnumerable<UnsafeSetting> In(ClusterConfiguration cluster) =>
-        cluster.AllNodes.Count < 2 ? [] : [.. OfNodes(cluster), .. OfResources(cluster)];
+    public static IEnumerable<UnsafeSetting> FindAll(ClusterConfiguration cluster) =>
+        cluster.AllNodes.Count < 2 ? [] : [.. FindClusterSettings(cluster), .. FindResourceSettings(cluster)];
 
-    private static IEnumerable<UnsafeSetting> OfNodes(ClusterConfiguration cluster)
+    private static IEnumerable<UnsafeSetting> FindClusterSettings(ClusterConfiguration cluster)
     {
         if (!cluster.Properties.FencingEnabled)
         {
             yield return new(
                 "no-fencing", "properties", "fencing-enabled",
                 "with 'fencing-enabled: false' a second copy starts while the first may still run",
-                "add a fence device, and remove 'fencing-enabled'", DoubleRun);
+                "add a fence device, and remove 'fencing-enabled'", DoubleRunInvariants);
             yield break;
         }
 
@@ -50,12 +50,12 @@ internal sealed record UnsafeSetting(
             yield return new(
                 "no-startup-fencing", "properties", "startup-fencing",
                 "with 'startup-fencing: false' a node that is not seen after a boot counts as off, although it may "
-                + "run the resources", "remove 'startup-fencing'", DoubleRun) { Exemption = "unseen-node" };
+                + "run the resources", "remove 'startup-fencing'", DoubleRunInvariants) { Exemption = "unseen-node" };
         if (cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
             yield return new(
                 QuorumIgnored, "properties", "no-quorum-policy",
                 "with 'no-quorum-policy: ignore' a node without quorum goes on running resources",
-                "remove 'no-quorum-policy'", DoubleRun);
+                "remove 'no-quorum-policy'", DoubleRunInvariants);
         if (cluster.Quorum is { TwoNode: true, Waits: false })
             yield return new(
                 "fence-loop", "quorum", "wait-for-all",
@@ -63,7 +63,7 @@ internal sealed record UnsafeSetting(
                 "remove 'wait-for-all', or replace 'two-node' by an arbiter", ["L6", "S6", "S14"]);
     }
 
-    private static IEnumerable<UnsafeSetting> OfResources(ClusterConfiguration cluster)
+    private static IEnumerable<UnsafeSetting> FindResourceSettings(ClusterConfiguration cluster)
     {
         foreach (var (resource, level) in FencingGap.In(cluster))
             yield return new(
@@ -72,7 +72,7 @@ internal sealed record UnsafeSetting(
                 + (resource.IsAddress ? $"the address '{resource.Id}'" : $"its own primary of '{resource.Id}'")
                 + ", which needs no shared storage",
                 $"fence by power, or let a network device of that level list '{resource.Id}' under 'resources'",
-                [.. DoubleRun, "L11"]) { Resource = resource.Id };
+                [.. DoubleRunInvariants, "L11"]) { Resource = resource.Id };
         foreach (var resource in cluster.Resources.Where(each => each.HasLocalData))
         foreach (var (key, _) in resource.Parameters.Where(IsAsynchronous))
             yield return new(

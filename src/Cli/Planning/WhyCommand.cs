@@ -32,75 +32,75 @@ internal static class WhyCommand
         command.SetAction(async (parsed, stop) =>
         {
             // The node may be given as "NODE" or as "on NODE".
-            var place = parsed.GetValue(node) ?? [];
-            if (place is [not "on", _])
+            var nodeWords = parsed.GetValue(node) ?? [];
+            if (nodeWords is [not "on", _])
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
             var id = parsed.GetRequiredValue(resource);
-            var only = place.LastOrDefault();
+            var nodeFilter = nodeWords.LastOrDefault();
             // The history needs no explanation of the placement, and an empty id requests none.
-            var explained = parsed.GetValue(history) ? "" : id;
-            var status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), explained, stop);
-            var resolved = status.Resolve(id);
+            var idToExplain = parsed.GetValue(history) ? "" : id;
+            var status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), idToExplain, stop);
+            var resolved = status.ResolveCloneName(id);
             if (resolved != id)
             {
                 // The name was a pcs-style clone name, so request the explanation again with the real id.
                 id = resolved;
-                if (explained != "") status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), id, stop);
+                if (idToExplain != "") status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), id, stop);
             }
 
-            if (only is not null) only = status.Spell(only);
-            if (only is not null && status.Nodes.All(each => each.Name != only))
-                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{only}'");
+            if (nodeFilter is not null) nodeFilter = status.NormalizeNodeName(nodeFilter);
+            if (nodeFilter is not null && status.Nodes.All(each => each.Name != nodeFilter))
+                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{nodeFilter}'");
             if (!status.Resources.Any(each => each.Id == id || each.Group == id))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource or group '{id}'");
             if (parsed.GetValue(history))
                 return await ClientCommand.RunAsync(
-                    () => WriteHistoryAsync(parsed.GetValue(socket), status, id, only, terminal.Output), stop);
-            Write(status, id, only, terminal.Output);
+                    () => WriteHistoryAsync(parsed.GetValue(socket), status, id, nodeFilter, terminal.Output), stop);
+            Write(status, id, nodeFilter, terminal.Output);
             return ExitCode.Success;
         });
         return command;
     }
 
     /// <summary>
-    /// Prints the explanation for a resource or group. If <paramref name="only"/> is not null, the lines about other
-    /// nodes are left out.
+    /// Prints the explanation for a resource or group. If <paramref name="nodeFilter"/> is not null, the lines about
+    /// other nodes are left out.
     /// </summary>
-    public static void Write(ClusterStatus status, string subject, string? only, TextWriter writer)
+    public static void Write(ClusterStatus status, string subject, string? nodeFilter, TextWriter writer)
     {
-        var known = status.Resources.First(each => each.IsPartOf(subject));
-        var id = known.Group;
-        var self = status.Details.Node;
-        var members = status.Resources.Where(each => each.Group == id).ToList();
-        var disabled = status.Facts.Disabled.Intersect(members.Select(each => each.Id).Prepend(id)).ToList();
+        var resource = status.Resources.First(each => each.IsPartOf(subject));
+        var groupId = resource.Group;
+        var localNode = status.Details.Node;
+        var members = status.Resources.Where(each => each.Group == groupId).ToList();
+        var disabled = status.Facts.Disabled.Intersect(members.Select(each => each.Id).Prepend(groupId)).ToList();
         foreach (var name in disabled)
             writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' "
                 + (disabled.Count == 1 ? "lets it run" : "ends that"));
 
         // A node of an earlier release does not report whether it is the group or its first member that is disabled.
-        var first = members.FindIndex(each => each.IsDisabled);
-        if (disabled.Count == 0 && first >= 0)
+        var firstDisabled = members.FindIndex(each => each.IsDisabled);
+        if (disabled.Count == 0 && firstDisabled >= 0)
         {
-            var name = members[first].Id;
-            var unless = first > 0 || name == id ? "" : $", unless its group {id} is disabled";
-            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{unless}");
+            var name = members[firstDisabled].Id;
+            var caveat = firstDisabled > 0 || name == groupId ? "" : $", unless its group {groupId} is disabled";
+            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{caveat}");
         }
 
-        if (!known.IsDisabled) WriteWait(status, known, listsAllNodes: only is null, writer);
+        if (!resource.IsDisabled) WriteWait(status, resource, listsAllNodes: nodeFilter is null, writer);
         foreach (var notice in status.Facts.Notices)
             if (notice.Is(ProcedureDriver.UnderWay) || notice.Is(ProcedureDriver.Finishing))
                 writer.WriteLine(notice.Sentence);
         if (status.Details.Places.Count == 0)
         {
             writer.WriteLine(
-                $"{self} cannot explain the placement, because it has no quorum or has not heard from all online "
+                $"{localNode} cannot explain the placement, because it has no quorum or has not heard from all online "
                 + "nodes; see 'ocf status'");
             return;
         }
 
         foreach (var place in status.Details.Places)
-            if (only is null || only == place.Node)
-                writer.WriteLine($"{place.Node} {place.Text}{Score(place.Score)}");
+            if (nodeFilter is null || nodeFilter == place.Node)
+                writer.WriteLine($"{place.Node} {place.Text}{FormatScoreSuffix(place.Score)}");
     }
 
     /// <summary>Prints what the resource is waiting for, and the commands that end the wait.</summary>
@@ -110,18 +110,18 @@ internal static class WhyCommand
         var wait = waits.FirstOrDefault(each => each.Subject == resource.Group);
         var reason = resource.Obstacle == "" ? wait?.Reason : resource.Obstacle;
         if (reason is null) return;
-        writer.WriteLine($"{resource.Group}: {(listsAllNodes ? WithoutPlaces(reason, status) : reason)}");
+        writer.WriteLine($"{resource.Group}: {(listsAllNodes ? RemoveNodeExplanations(reason, status) : reason)}");
         // A cluster-wide wait applies to every resource that it blocks.
         wait ??= waits.FirstOrDefault(each => each.Subject == WaitSummary.OfCluster);
         // Leave out the advice to run 'ocf why', which is this command.
         foreach (var remedy in (wait?.Remedies ?? []).Except([Waits.AskWhy(resource.Group).Remedy]))
-            writer.WriteLine($"  {StatusText.Of(remedy)}");
+            writer.WriteLine($"  {StatusText.Format(remedy)}");
     }
 
     /// <summary>
     /// Removes the per-node explanations from the reason, because each node gets a line of its own afterwards.
     /// </summary>
-    private static string WithoutPlaces(string reason, ClusterStatus status)
+    private static string RemoveNodeExplanations(string reason, ClusterStatus status)
     {
         if (status.Details.Places.Count == 0) return reason;
         var places = string.Join("; ", status.Details.Places.Select(place => $"{place.Node} {place.Text}"));
@@ -129,18 +129,18 @@ internal static class WhyCommand
     }
 
     private static async Task<int> WriteHistoryAsync(
-        string? socket, ClusterStatus status, string subject, string? only, TextWriter writer)
+        string? socket, ClusterStatus status, string subject, string? nodeFilter, TextWriter writer)
     {
         using var timeout = new CancellationTokenSource(LocalNode.Timeout);
-        var entries = await new Cluster(LocalNode.PathOf(socket)).State
+        var entries = await new Cluster(LocalNode.ResolveSocketPath(socket)).State
             .ListAsync(StateTopic.PrefixOf(ResourceHistory.Key), timeout.Token);
-        var meant = status.Resources.Where(each => each.IsPartOf(subject)).Select(each => each.Id).ToHashSet();
+        var resourceIds = status.Resources.Where(each => each.IsPartOf(subject)).Select(each => each.Id).ToHashSet();
         var lines = new List<string>();
-        foreach (var order in entries.SelectMany(entry => entry.Value.Split('\n')))
+        foreach (var historyLine in entries.SelectMany(entry => entry.Value.Split('\n')))
         {
-            if (order.Split(' ', 5) is not [var date, var id, var action, var node, var reason]) continue;
+            if (historyLine.Split(' ', 5) is not [var date, var id, var action, var node, var reason]) continue;
             if (!uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)) continue;
-            if (meant.Contains(id) && (only is null || only == node))
+            if (resourceIds.Contains(id) && (nodeFilter is null || nodeFilter == node))
                 lines.Add($"{DateTimeOffset.FromUnixTimeSeconds(seconds):u} {action} {id} on {node}: {reason}");
         }
 
@@ -149,7 +149,7 @@ internal static class WhyCommand
         return ExitCode.Success;
     }
 
-    private static string Score(int? score) => score switch
+    private static string FormatScoreSuffix(int? score) => score switch
     {
         null => "",
         >= Resources.Score.Infinity => ", score INFINITY",

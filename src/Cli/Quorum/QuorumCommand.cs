@@ -19,77 +19,79 @@ internal static class QuorumCommand
         {
             socket,
             format,
-            Update(terminal),
+            CreateUpdateCommand(terminal),
             new Command("device", "Let an arbiter decide between partitions")
             {
-                AddDevice(terminal), Remove("device", "arbiter", terminal),
+                CreateAddDeviceCommand(terminal), CreateRemoveCommand("device", "arbiter", terminal),
             },
             new Command("disk", "Let a shared disk decide between halves")
             {
-                DiskInitCommand.Create(terminal), AddDisk(terminal), Remove("disk", "quorum disk", terminal),
+                DiskInitCommand.Create(terminal), CreateAddDiskCommand(terminal),
+                CreateRemoveCommand("disk", "quorum disk", terminal),
             },
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var report = await LocalNode.CallAsync(parsed.GetValue(socket), AskAsync, stop);
+            var report = await LocalNode.CallAsync(parsed.GetValue(socket), GetReportAsync, stop);
             if (parsed.GetValue(format) == "json") terminal.WriteBytes(stream => QuorumJson.Write(report, stream));
             else QuorumText.Write(report, terminal.Output);
         });
         return command;
     }
 
-    private static Command Update(Terminal terminal)
+    private static Command CreateUpdateCommand(Terminal terminal)
     {
-        var words = Settings("auto-tie-breaker=true or device.timeout=5s; without a value it is removed");
-        words.Arity = ArgumentArity.OneOrMore;
+        var settings =
+            CreateSettingsArgument("auto-tie-breaker=true or device.timeout=5s; without a value it is removed");
+        settings.Arity = ArgumentArity.OneOrMore;
         return EditCommand.Create(
-            "update", "Set options under 'quorum'", [words], terminal,
-            parsed => AsEditResult(new UpdateQuorum(parsed.GetRequiredValue(words))), finish: AwaitRulesAsync);
+            "update", "Set options under 'quorum'", [settings], terminal,
+            parsed => AsEditResult(new UpdateQuorum(parsed.GetRequiredValue(settings))), finish: AwaitRulesAsync);
     }
 
-    private static Command AddDevice(Terminal terminal)
+    private static Command CreateAddDeviceCommand(Terminal terminal)
     {
         var host = new Argument<string>("HOST") { Description = "An arbiter that has admitted this cluster" };
-        var words = Settings("algorithm=lms or tie-breaker=highest");
+        var settings = CreateSettingsArgument("algorithm=lms or tie-breaker=highest");
         var fingerprint = new Option<string>("--fingerprint")
         {
             Description = "As 'ocf arbiter admit' prints it",
             HelpName = "HEX",
             Required = true,
         };
-        var port = NumberOption.Create("--port", "PORT", "Its TCP port", ArbiterAddress.DefaultPort, most: 65535);
+        var port = NumberOption.Create("--port", "PORT", "Its TCP port", ArbiterAddress.DefaultPort, max: 65535);
         return EditCommand.Create(
-            "add", "Add an arbiter, and wait until its vote counts", [host, words], terminal,
+            "add", "Add an arbiter, and wait until its vote counts", [host, settings], terminal,
             parsed => AsEditResult(new AddWitness("device",
             [
                 $"host={parsed.GetValue(host)}", $"port={parsed.GetValue(port)}",
-                $"fingerprint={parsed.GetValue(fingerprint)}", .. parsed.GetValue(words) ?? [],
+                $"fingerprint={parsed.GetValue(fingerprint)}", .. parsed.GetValue(settings) ?? [],
             ])),
             finish: AwaitRulesAsync).With(fingerprint, port, new MayExistOption());
     }
 
-    private static Command AddDisk(Terminal terminal)
+    private static Command CreateAddDiskCommand(Terminal terminal)
     {
         var device = new Argument<string>("DEVICE") { Description = "An initialised disk, or three with commas" };
-        var words = Settings("tie-breaker=highest");
+        var settings = CreateSettingsArgument("tie-breaker=highest");
         return EditCommand.Create(
-            "add", "Add a quorum disk, and wait until its vote counts", [device, words], terminal,
+            "add", "Add a quorum disk, and wait until its vote counts", [device, settings], terminal,
             parsed => AsEditResult(
-                new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(words) ?? []])),
+                new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(settings) ?? []])),
             finish: AwaitRulesAsync).With(new MayExistOption());
     }
 
-    private static Command Remove(string key, string what, Terminal terminal) => EditCommand.Create(
-        "remove", $"Remove the {what}; a pair with fencing returns to two-node", arguments: [], terminal,
+    private static Command CreateRemoveCommand(string key, string witnessName, Terminal terminal) => EditCommand.Create(
+        "remove", $"Remove the {witnessName}; a pair with fencing returns to two-node", arguments: [], terminal,
         _ => AsEditResult(new RemoveWitness(key)), finish: AwaitRulesAsync);
 
     /// <summary>Wraps an edit in the form that <see cref="EditCommand"/> expects, without a subject.</summary>
     private static ValueTask<(FileEdit Edit, string? Subject)> AsEditResult(FileEdit edit) => new((edit, null));
 
-    private static Argument<string[]> Settings(string examples) =>
+    private static Argument<string[]> CreateSettingsArgument(string examples) =>
         new("NAME=VALUE") { Description = $"Such as {examples}" };
 
-    public static async Task<QuorumReport> AskAsync(Cluster node, CancellationToken stop) =>
+    public static async Task<QuorumReport> GetReportAsync(Cluster node, CancellationToken stop) =>
         (await node.CallAsync<QuorumReport>(new GetQuorum(), stop)).Parts[0];
 
     /// <summary>
@@ -100,13 +102,13 @@ internal static class QuorumCommand
     {
         while (true)
         {
-            var now = await cluster.CallAsync(AskAsync);
-            var isPending = now is { IsChanging: true } or { Witness.IsEnrolled: false };
+            var report = await cluster.CallAsync(GetReportAsync);
+            var isPending = report is { IsChanging: true } or { Witness.IsEnrolled: false };
             if (!isPending) return;
-            if (now.Witness is { IsEnrolled: false, Fault: not "" } witness)
+            if (report.Witness is { IsEnrolled: false, Fault: not "" } witness)
                 throw new CommandFailure(
                     ExitCode.Unsatisfied,
-                    $"the change is in force, but {now.Node} {witness.Fault}. Meanwhile neither half of the cluster "
+                    $"the change is in force, but {report.Node} {witness.Fault}. Meanwhile neither half of the cluster "
                     + "has quorum alone. Fix the cause, as with 'ocf quorum update', and "
                     + $"check 'ocf quorum', or run 'ocf quorum {(witness.IsDisk ? "disk" : "device")} remove'");
             if (cluster.IsOverdue)

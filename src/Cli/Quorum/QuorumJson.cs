@@ -19,32 +19,32 @@ internal static class QuorumJson
             ["changing"] = report.IsChanging,
             ["votes"] = report.PresentVotes,
             ["expectedVotes"] = report.ExpectedVotes,
-            ["witness"] = report.Witness is { } witness ? Of(witness) : null,
-            ["nodes"] = new JsonArray([.. report.Nodes.Select(Of)]),
-            ["zones"] = new JsonArray([.. report.Zones.Select(Of)]),
+            ["witness"] = report.Witness is { } witness ? ToJson(witness) : null,
+            ["nodes"] = new JsonArray([.. report.Nodes.Select(ToJson)]),
+            ["zones"] = new JsonArray([.. report.Zones.Select(ToJson)]),
             ["warnings"] = new JsonArray([.. report.Warnings.Select(each => (JsonNode)$"{report.Node} {each}")]),
         }.WriteTo(json);
     }
 
-    private static JsonObject Of(WitnessReport witness) => new()
+    private static JsonObject ToJson(WitnessReport witness) => new()
     {
         ["kind"] = witness.IsDisk ? "disk" : "device",
         ["name"] = witness.Name,
-        ["state"] = QuorumText.StateOf(witness),
+        ["state"] = QuorumText.FormatWitnessState(witness),
     };
 
-    private static JsonObject Of(VoterReport node) => new()
+    private static JsonObject ToJson(VoterReport node) => new()
     {
         ["name"] = node.Name,
         ["votes"] = node.Votes,
         ["member"] = node.IsMember,
         ["tieBreaker"] = node.IsTieBreaker,
-        ["ifLost"] = WordOf(node.Loss),
+        ["ifLost"] = FormatLossEffect(node.Loss),
     };
 
-    private static JsonObject Of(ZoneReport zone) =>
-        new() { ["name"] = zone.Name, ["quorate"] = zone.IsQuorate, ["ifLost"] = WordOf(zone.Loss) };
+    private static JsonObject ToJson(ZoneReport zone) =>
+        new() { ["name"] = zone.Name, ["quorate"] = zone.IsQuorate, ["ifLost"] = FormatLossEffect(zone.Loss) };
 
-    private static string? WordOf(LossEffect effect) =>
+    private static string? FormatLossEffect(LossEffect effect) =>
         effect == LossEffect.Unknown ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(effect.ToString());
 }

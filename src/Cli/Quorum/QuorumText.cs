@@ -7,35 +7,37 @@ internal static class QuorumText
 {
     public static void Write(QuorumReport report, TextWriter output)
     {
-        var kind = report.Witness?.IsDisk == true ? "quorum disk" : "arbiter";
+        var witnessKind = report.Witness?.IsDisk == true ? "quorum disk" : "arbiter";
         output.WriteLine($"Quorum:     {(report.IsQuorate ? "yes" : "no")}, as {report.Node} sees it");
         output.WriteLine($"Decided by: {report.Rule}{(report.IsChanging ? "; the rules are changing" : "")}");
         output.WriteLine($"Votes:      {report.PresentVotes} of {report.ExpectedVotes}");
-        if (report.Witness is { } witness) output.WriteLine($"Witness:    {kind} {witness.Name}: {StateOf(witness)}");
-        var loss = report.Nodes.Any(node => node.Loss != LossEffect.Unknown) ? "IF IT IS LOST" : "";
-        WriteTable(output, ["NODE", "VOTES", "STATE", loss], report.Nodes.Select(node => new[]
+        if (report.Witness is { } witness)
+            output.WriteLine($"Witness:    {witnessKind} {witness.Name}: {FormatWitnessState(witness)}");
+        var lossHeading = report.Nodes.Any(node => node.Loss != LossEffect.Unknown) ? "IF IT IS LOST" : "";
+        WriteTable(output, ["NODE", "VOTES", "STATE", lossHeading], report.Nodes.Select(node => new[]
         {
             node.Name, $"{node.Votes}",
-            (node.IsMember ? "member" : "absent") + (node.IsTieBreaker ? ", tie-breaker" : ""), Effect(node.Loss),
+            (node.IsMember ? "member" : "absent") + (node.IsTieBreaker ? ", tie-breaker" : ""), DescribeLoss(node.Loss),
         }));
         if (report.Zones.Count > 0)
-            WriteTable(output, ["ZONE", "QUORUM", loss], report.Zones.Select(
-                zone => new[] { zone.Name, zone.IsQuorate ? "yes" : "no", Effect(zone.Loss) }));
+            WriteTable(output, ["ZONE", "QUORUM", lossHeading], report.Zones.Select(
+                zone => new[] { zone.Name, zone.IsQuorate ? "yes" : "no", DescribeLoss(zone.Loss) }));
         if (report.Warnings.Count > 0) output.WriteLine();
         foreach (var warning in report.Warnings) output.WriteLine($"{report.Node} {warning}");
 
-        string Effect(LossEffect effect) => effect switch
+        string DescribeLoss(LossEffect effect) => effect switch
         {
             LossEffect.KeepsQuorum => "the others keep quorum",
             LossEffect.NeedsFencing => "its peer continues after fencing it",
-            LossEffect.NeedsWitness when report.Witness?.IsReached == true => $"the others keep quorum by the {kind}",
-            LossEffect.NeedsWitness => $"quorum is lost unless the others reach the {kind}",
+            LossEffect.NeedsWitness when report.Witness?.IsReached == true =>
+                $"the others keep quorum by the {witnessKind}",
+            LossEffect.NeedsWitness => $"quorum is lost unless the others reach the {witnessKind}",
             LossEffect.LosesQuorum => "quorum is lost",
             _ => "",
         };
     }
 
-    public static string StateOf(WitnessReport witness)
+    public static string FormatWitnessState(WitnessReport witness)
     {
         if (witness.IsEnrolled) return "enrolled";
         return witness.IsReached ? "not-enrolled" : "unreachable";

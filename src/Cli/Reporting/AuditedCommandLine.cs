@@ -12,12 +12,13 @@ internal static class AuditedCommandLine
 {
     private const int MaxLength = 240;
 
-    public static string Of(ParseResult parsed)
+    public static string Format(ParseResult parsed)
     {
         var words = new List<string>();
         // These commands set only Ocf's own options, and never the parameters of an agent.
-        var isOwn = parsed.Tokens is [{ Value: "property" or "constraint" or "quorum" or "node" or "cluster" }, ..];
-        var settings = parsed.CommandResult.Children.OfType<ArgumentResult>()
+        var isOcfOption =
+            parsed.Tokens is [{ Value: "property" or "constraint" or "quorum" or "node" or "cluster" }, ..];
+        var settingTokens = parsed.CommandResult.Children.OfType<ArgumentResult>()
             .Where(each => each.Argument.Arity.MaximumNumberOfValues > 1).SelectMany(each => each.Tokens).ToList();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {
@@ -25,10 +26,11 @@ internal static class AuditedCommandLine
             // After one of these keywords, the remaining settings are Ocf's own too. The word is a keyword only as a
             // subcommand or within the list of settings, and not, for example, as the id of a resource.
             if (token.Value is "op" or "meta" or "clone" or "promotable")
-                isOwn |= token.Type == TokenType.Command || settings.Exists(each => ReferenceEquals(each, token));
+                isOcfOption |=
+                    token.Type == TokenType.Command || settingTokens.Exists(each => ReferenceEquals(each, token));
             // Omit --socket and --force: the node itself records its name and whether the change was forced.
             if (token.Value == "--socket") i++;
-            else if (token.Value != "--force") words.Add(Redact(token.Value, isOwn));
+            else if (token.Value != "--force") words.Add(Redact(token.Value, isOcfOption));
         }
 
         var line = string.Join(' ', words);
@@ -38,10 +40,10 @@ internal static class AuditedCommandLine
     }
 
     /// <summary>Hides the value of a <c>NAME=VALUE</c> word if it may be a secret. Other words are unchanged.</summary>
-    private static string Redact(string word, bool isOwn)
+    private static string Redact(string word, bool isOcfOption)
     {
         if (word.Split('=', 2) is not [var name, not "" and var value]) return word;
-        var isShown = isOwn && !name.Contains("exec", StringComparison.Ordinal)
+        var isShown = isOcfOption && !name.Contains("exec", StringComparison.Ordinal)
             ? !Secrets.IsSecret(name, value)
             : Secrets.IsHarmless(name, value);
         return isShown ? word : $"{name}={Redactor.Hidden}";

@@ -15,15 +15,15 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
     /// <summary>The size limit of the whole report, which is divided evenly among the nodes.</summary>
     private const int MaxLength = 192 << 20;
 
-    private const int MaxLogins = 8;
+    private const int MaxParallelLogins = 8;
 
-    private readonly SortedDictionary<string, List<ReportFile>> _nodes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, List<ReportFile>> _filesByNode = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
     /// <summary>The parts that are missing from the report, each with the reason.</summary>
-    public List<string> Gaps { get; } = [];
+    public List<string> MissingParts { get; } = [];
 
-    public bool IsEmpty => _nodes.Count == 0;
+    public bool IsEmpty => _filesByNode.Count == 0;
 
     public async Task GatherAsync(RemoteReports remote, CancellationToken stop)
     {
@@ -31,12 +31,13 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
             ?? throw new CommandFailure(
                 ExitCode.NotConnected, "--all needs the list of nodes: start this node, or name a valid --config");
         // If the local node did not answer, work out which node of the cluster file this machine is.
-        var self = cluster.FindNode(local.Node) is { } answering
-            ? NodeSet.Of(answering)
+        var self = cluster.FindNode(local.Node) is { } localNode
+            ? NodeSet.Of(localNode)
             : await Identity.FindAsync(cluster, dataDirectory: null, new HostNames(dataDirectory: null));
-        var share = Math.Min(MaxLength / cluster.AllNodes.Count, ReportArchive.MaxBytes);
-        var logins = new ParallelOptions { MaxDegreeOfParallelism = MaxLogins, CancellationToken = stop };
-        await Parallel.ForEachAsync(cluster.AllNodes.Select(each => each), logins, async (id, cancel) =>
+        var lengthPerNode = Math.Min(MaxLength / cluster.AllNodes.Count, ReportArchive.MaxBytes);
+        var parallelOptions =
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelLogins, CancellationToken = stop };
+        await Parallel.ForEachAsync(cluster.AllNodes.Select(each => each), parallelOptions, async (id, cancel) =>
         {
             var node = cluster.Nodes[id.Index];
             try
@@ -44,60 +45,64 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
                 var isLocal = self == NodeSet.Of(id);
                 if (isLocal)
                 {
-                    foreach (var gap in local.Gaps) Warn(node, $"warning: the report lacks {gap}");
+                    foreach (var gap in local.MissingParts) Warn(node, $"warning: the report lacks {gap}");
                 }
 
-                var files = isLocal ? local.Files() : await remote.FetchAsync(node, line => Warn(node, line), cancel);
-                lock (_gate) Add(node.Name, files, share);
+                var files =
+                    isLocal ? local.GetFiles() : await remote.FetchAsync(node, line => Warn(node, line), cancel);
+                lock (_gate) Add(node.Name, files, lengthPerNode);
             }
             catch (IOException fault)
             {
-                lock (_gate) Gaps.Add($"node {node.Name}: {fault.Message}");
+                lock (_gate) MissingParts.Add($"node {node.Name}: {fault.Message}");
             }
         });
-        Gaps.Sort(StringComparer.Ordinal);
+        MissingParts.Sort(StringComparer.Ordinal);
     }
 
     /// <summary>
     /// Adds a node's files within its share of the size limit. The log is cut to its tail, at most a quarter of the
     /// share. The other files are added smallest first, while they fit.
     /// </summary>
-    public void Add(string node, IEnumerable<ReportFile> files, int share)
+    public void Add(string node, IEnumerable<ReportFile> files, int lengthPerNode)
     {
-        var kept = new List<ReportFile>();
-        _nodes[node] = kept;
-        var room = share;
-        var fitted = files.Select(each => each.Name == SupportReport.Log ? each with { Text = Tail(each.Text) } : each);
-        var logFirst = fitted.OrderBy(each => each.Name != SupportReport.Log).ThenBy(each => each.Text.Length);
+        var includedFiles = new List<ReportFile>();
+        _filesByNode[node] = includedFiles;
+        var remainingLength = lengthPerNode;
+        var withTrimmedLog = files.Select(
+            each => each.Name == SupportReport.LogFileName ? each with { Text = TrimLog(each.Text) } : each);
+        var logFirst =
+            withTrimmedLog.OrderBy(each => each.Name != SupportReport.LogFileName).ThenBy(each => each.Text.Length);
         foreach (var file in logFirst)
         {
-            room -= file.Text.Length;
-            if (room >= 0) kept.Add(file);
-            else Gaps.Add($"{node}/{file.Name}: it is too large; run 'ocf report' on that node");
+            remainingLength -= file.Text.Length;
+            if (remainingLength >= 0) includedFiles.Add(file);
+            else MissingParts.Add($"{node}/{file.Name}: it is too large; run 'ocf report' on that node");
         }
 
-        string Tail(string log)
+        string TrimLog(string log)
         {
-            if (log.Length <= share / 4) return log;
-            Gaps.Add($"the start of {node}/{SupportReport.Log}: it is too large; run 'ocf report' on that node");
-            var lineEnd = log.IndexOf('\n', log.Length - share / 4);
+            if (log.Length <= lengthPerNode / 4) return log;
+            MissingParts.Add(
+                $"the start of {node}/{SupportReport.LogFileName}: it is too large; run 'ocf report' on that node");
+            var lineEnd = log.IndexOf('\n', log.Length - lengthPerNode / 4);
             return lineEnd >= 0 ? log[(lineEnd + 1)..] : "";
         }
     }
 
-    public IEnumerable<ReportFile> Files()
+    public IEnumerable<ReportFile> GetFiles()
     {
         var summary = $"ocf {VersionAction.Version} on {Environment.MachineName}, {DateTimeOffset.UtcNow:u}\n"
-            + $"nodes: {string.Join(", ", _nodes.Keys)}\ntimeline.log is ordered by the clocks of the nodes\n"
-            + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
+            + $"nodes: {string.Join(", ", _filesByNode.Keys)}\ntimeline.log is ordered by the clocks of the nodes\n"
+            + string.Concat(MissingParts.Select(gap => $"missing: {gap}\n"));
         yield return new ReportFile("summary.txt", local.Redact(summary));
         var logs =
-            from node in _nodes
+            from node in _filesByNode
             from file in node.Value
-            where file.Name == SupportReport.Log
+            where file.Name == SupportReport.LogFileName
             select (node.Key, file.Text);
         yield return new ReportFile("timeline.log", LogTimeline.Merge([.. logs]));
-        foreach (var (node, files) in _nodes)
+        foreach (var (node, files) in _filesByNode)
         foreach (var file in files)
             yield return file with { Name = $"{node}/{file.Name}" };
     }

@@ -15,25 +15,25 @@ internal static partial class LogTimeline
     {
         var width = logs.Select(each => each.Node.Length).DefaultIfEmpty().Max();
         var readers = logs.Select(each => new StringReader(each.Log)).ToArray();
-        var next = new PriorityQueue<string, (DateTimeOffset At, int Log)>();
+        var nextLines = new PriorityQueue<string, (DateTimeOffset At, int Log)>();
         var merged = new StringBuilder();
-        for (var i = 0; i < readers.Length; i++) Advance(i, DateTimeOffset.MinValue);
-        while (next.TryDequeue(out var line, out var place))
+        for (var i = 0; i < readers.Length; i++) EnqueueNextLine(i, DateTimeOffset.MinValue);
+        while (nextLines.TryDequeue(out var line, out var position))
         {
-            merged.Append(logs[place.Log].Node.PadRight(width)).Append(" | ").Append(line).Append('\n');
-            Advance(place.Log, place.At);
+            merged.Append(logs[position.Log].Node.PadRight(width)).Append(" | ").Append(line).Append('\n');
+            EnqueueNextLine(position.Log, position.At);
         }
 
         return merged.ToString();
 
         // A line without a time continues the one before it, as in a stack trace.
-        void Advance(int log, DateTimeOffset last)
+        void EnqueueNextLine(int log, DateTimeOffset previousTime)
         {
-            if (readers[log].ReadLine() is { } text) next.Enqueue(text, (TimeOf(text) ?? last, log));
+            if (readers[log].ReadLine() is { } text) nextLines.Enqueue(text, (ParseTime(text) ?? previousTime, log));
         }
     }
 
-    private static DateTimeOffset? TimeOf(string line) =>
+    private static DateTimeOffset? ParseTime(string line) =>
         DateTimeOffset.TryParse(LeadingTime().Match(line).Groups[1].ValueSpan, CultureInfo.InvariantCulture, out var at)
             ? at
             : null;

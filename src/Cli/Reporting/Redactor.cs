@@ -54,7 +54,7 @@ internal sealed class Redactor
     private void Remember(string secret)
     {
         var lines = secret.Split('\n', StringSplitOptions.TrimEntries);
-        foreach (var line in lines.Where(each => each.Length >= ResolvedParameters.MinRedacted))
+        foreach (var line in lines.Where(each => each.Length >= ResolvedParameters.MinRedactedLength))
             _secrets.UnionWith(
             [
                 line, line.Replace('"', '\''), JsonEncodedText.Encode(line).Value,

@@ -36,18 +36,18 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
     /// <exception cref="IOException">The report could not be fetched.</exception>
     public async Task<List<ReportFile>> FetchAsync(NodeConfiguration node, Action<string> warn, CancellationToken stop)
     {
-        string[] remote = ["sh", "-c", Script, "sh", .. options];
+        string[] remoteCommand = ["sh", "-c", Script, "sh", .. options];
         var loginWords = login.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name));
         // The remote shell parses the command again, so every word is put in single quotes.
-        var quotedCommand = string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'"));
-        var launch = Launch.Of([.. loginWords, quotedCommand]);
+        var quotedCommand = string.Join(' ', remoteCommand.Select(word => $"'{word.Replace("'", @"'\''")}'"));
+        var launch = Launch.ForCommand([.. loginWords, quotedCommand]);
         var spec = new ChildSpec(launch.Path, launch.Arguments, launch.Environment, Input: "", Timeout, IsUrgent: false)
         {
             MaxOutput = MaxEncodedBytes,
         };
         // A child process starts in the root directory, but the login command may name its key by a relative path.
-        spec = Prologue.Before(spec, "cd \"$1\"; shift", Environment.CurrentDirectory);
+        spec = Prologue.Prepend(spec, "cd \"$1\"; shift", Environment.CurrentDirectory);
         var result = await _children.RunAsync(spec).WaitAsync(stop);
         if (result.End == ChildEnd.TimedOut) throw new IOException($"no answer in {Timeout.TotalMinutes} minutes");
         if (result is not { End: ChildEnd.Exited, Code: 0 })

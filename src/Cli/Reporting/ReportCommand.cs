@@ -6,8 +6,8 @@ namespace Ocf.Cli;
 /// <summary><c>ocf report</c>: writes a support archive of this node or of all nodes, like <c>crm_report</c>.</summary>
 internal static class ReportCommand
 {
-    /// <param name="run">Runs another command of this program.</param>
-    public static Command Create(Terminal terminal, Func<IReadOnlyList<string>, Terminal, Task<int>> run)
+    /// <param name="runCommand">Runs another command of this program.</param>
+    public static Command Create(Terminal terminal, Func<IReadOnlyList<string>, Terminal, Task<int>> runCommand)
     {
         var file = new Argument<string?>("FILE")
         {
@@ -41,44 +41,45 @@ internal static class ReportCommand
                 var path = parsed.GetValue(file);
                 if (logFile is not null && parsed.GetValue(since) is not null)
                     throw new CommandFailure(ExitCode.Usage, "--since applies to the journal only: omit it or --log");
-                if (login is not null && !(parsed.GetValue(all) && NamesNode(login)))
+                if (login is not null && !(parsed.GetValue(all) && HasNodePlaceholder(login)))
                     throw new CommandFailure(ExitCode.Usage, "--ssh needs --all, and {node} or {address} in it");
                 var clusterFile = parsed.GetRequiredValue(config);
                 var start = parsed.GetValue(since) ?? "yesterday";
-                var report = new SupportReport(run, stop);
+                var report = new SupportReport(runCommand, stop);
                 await report.AddNodeAsync(parsed.GetValue(socket));
                 report.AddClusterFile(clusterFile);
                 await report.AddLogAsync(logFile, start);
                 if (!parsed.GetValue(all))
-                    return Save(report.IsEmpty ? null : report.Files(), report.Gaps, path, terminal);
-                string[] options = logFile is null ? ["--since", start] : ["--log", Absolute(logFile)];
+                    return Save(report.IsEmpty ? null : report.GetFiles(), report.MissingParts, path, terminal);
+                string[] logOptions = logFile is null ? ["--since", start] : ["--log", ToAbsolutePath(logFile)];
                 using var remote = new RemoteReports(
-                    login ?? RemoteReports.DefaultLogin, ["--config", Absolute(clusterFile), .. options]);
-                var whole = new ClusterReport(report, terminal.Error);
-                await whole.GatherAsync(remote, stop);
-                return Save(whole.IsEmpty ? null : whole.Files(), whole.Gaps, path, terminal);
+                    login ?? RemoteReports.DefaultLogin, ["--config", ToAbsolutePath(clusterFile), .. logOptions]);
+                var clusterReport = new ClusterReport(report, terminal.Error);
+                await clusterReport.GatherAsync(remote, stop);
+                return Save(clusterReport.IsEmpty ? null : clusterReport.GetFiles(), clusterReport.MissingParts, path,
+                    terminal);
             },
             stop));
         return command;
     }
 
-    private static bool NamesNode(string login) => login.Contains("{node}") || login.Contains("{address}");
+    private static bool HasNodePlaceholder(string login) => login.Contains("{node}") || login.Contains("{address}");
 
-    private static string Absolute(string path) => Path.Combine(Environment.CurrentDirectory, path);
+    private static string ToAbsolutePath(string path) => Path.Combine(Environment.CurrentDirectory, path);
 
     /// <summary>
     /// Writes the archive, readable only by its owner, and prints its path. Null <paramref name="files"/> means that
     /// nothing could be collected.
     /// </summary>
-    private static int Save(IEnumerable<ReportFile>? files, List<string> gaps, string? path, Terminal terminal)
+    private static int Save(IEnumerable<ReportFile>? files, List<string> missingParts, string? path, Terminal terminal)
     {
-        foreach (var gap in gaps) terminal.Error.WriteLine($"warning: the report lacks {gap}");
+        foreach (var gap in missingParts) terminal.Error.WriteLine($"warning: the report lacks {gap}");
         if (files is null) throw new CommandFailure(ExitCode.NotConnected, "there is nothing to report");
         var name = string.Create(
             CultureInfo.InvariantCulture, $"ocf-report-{Environment.MachineName}-{DateTime.UtcNow:yyyyMMdd-HHmmss}");
         path ??= $"{name}.tar.gz";
         if (File.Exists(path)) throw new CommandFailure(ExitCode.Exists, $"'{path}' exists; name another file");
-        WholeFile.Write(path, stream =>
+        AtomicOutputFile.Write(path, stream =>
         {
             if (stream is FileStream created && !OperatingSystem.IsWindows())
                 File.SetUnixFileMode(created.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);

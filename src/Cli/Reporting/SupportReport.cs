@@ -11,12 +11,12 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Collects the state, configuration and log of one node for a support report. It needs no quorum, and lists each part
-/// that it cannot get in <see cref="Gaps"/>.
+/// that it cannot get in <see cref="MissingParts"/>.
 /// </summary>
-/// <param name="run">Runs another command of this program.</param>
-internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<int>> run, CancellationToken stop)
+/// <param name="runCommand">Runs another command of this program.</param>
+internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<int>> runCommand, CancellationToken stop)
 {
-    public const string Log = "node.log";
+    public const string LogFileName = "node.log";
 
     private const int MaxLogBytes = 16 << 20;
     private const int MaxTraces = 50;
@@ -24,7 +24,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     private readonly Redactor _redactor = new();
     private readonly SortedDictionary<string, string> _files = new(StringComparer.Ordinal);
 
-    public List<string> Gaps { get; } = [];
+    public List<string> MissingParts { get; } = [];
 
     public bool IsEmpty => _files.Count == 0;
 
@@ -41,28 +41,29 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     {
         try
         {
-            var path = LocalNode.PathOf(socket);
-            using (var limit = ClientCommand.Limited(LocalNode.Timeout, stop))
+            var path = LocalNode.ResolveSocketPath(socket);
+            using (var limit = ClientCommand.CreateTimeoutSource(LocalNode.Timeout, stop))
                 await AddReplicatedAsync(new Cluster(path), limit.Token);
-            await AddOutputAsync("status.txt", "status", "--socket", path);
-            await AddOutputAsync("status.json", "status", "-o", "json", "--socket", path);
-            await AddOutputAsync("liveness.txt", "node", "liveness", "--socket", path);
+            await AddCommandOutputAsync("status.txt", "status", "--socket", path);
+            await AddCommandOutputAsync("status.json", "status", "-o", "json", "--socket", path);
+            await AddCommandOutputAsync("liveness.txt", "node", "liveness", "--socket", path);
             var status = await LocalNode.StatusAsync(path, stop);
             Node = status.Details.Node;
             var failed = status.Resources.Where(
-                each => each.Instances.Any(one => one.Node == Node && one.Reason != ""));
+                each => each.Instances.Any(instance => instance.Node == Node && instance.Reason != ""));
             foreach (var resource in failed.Take(MaxTraces))
-                await AddOutputAsync($"traces/{resource.Id}.txt", "resource", "trace", resource.Id, "--socket", path);
+                await AddCommandOutputAsync(
+                    $"traces/{resource.Id}.txt", "resource", "trace", resource.Id, "--socket", path);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            Gaps.Add("the state of the node: it does not answer");
+            MissingParts.Add("the state of the node: it does not answer");
         }
         catch (Exception fault) when (
             fault is CommandFailure or NodeUnavailableException or OutcomeUnknownException
                 or RequestRefusedException { IsForbidden: false })
         {
-            Gaps.Add($"the state of the node: {fault.Message}");
+            MissingParts.Add($"the state of the node: {fault.Message}");
         }
     }
 
@@ -74,7 +75,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         }
         catch (CommandFailure fault)
         {
-            Gaps.Add($"the cluster file: {fault.Message}");
+            MissingParts.Add($"the cluster file: {fault.Message}");
         }
     }
 
@@ -85,22 +86,22 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         {
             if (ClusterFile is null)
                 throw new IOException("its secrets are unknown without the cluster file; see --config");
-            _files[Log] = file is null ? await ReadJournalAsync(since) : ReadTail(file);
+            _files[LogFileName] = file is null ? await ReadJournalAsync(since) : ReadTail(file);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            Gaps.Add($"the log: {fault.Message}");
+            MissingParts.Add($"the log: {fault.Message}");
         }
     }
 
     public string Redact(string text) => _redactor.RedactText(text);
 
-    public List<ReportFile> Files()
+    public List<ReportFile> GetFiles()
     {
         _files["summary.txt"] = $"ocf {VersionAction.Version} on {Environment.MachineName}, {DateTimeOffset.UtcNow:u}\n"
             + $"{RuntimeInformation.OSDescription}, kernel {Environment.OSVersion.Version}, "
-            + $"{RuntimeInformation.OSArchitecture}, {Words.Count(Environment.ProcessorCount, "processor")}\n"
-            + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
+            + $"{RuntimeInformation.OSArchitecture}, {HumanFormat.Count(Environment.ProcessorCount, "processor")}\n"
+            + string.Concat(MissingParts.Select(gap => $"missing: {gap}\n"));
         return [.. _files.Select(each => new ReportFile(each.Key, Redact(each.Value)))];
     }
 
@@ -114,22 +115,23 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         foreach (var (number, text) in history)
             if (ConfigurationChange.Parse(text) is { } change)
                 AddConfiguration($"revisions/{number}.yaml", change.File, $"# {change.At:u} by {change.By}\n");
-        await AddAsync("fence-history.txt", FenceHistoryLine.Prefix, each => FenceHistoryLine.Of(each.Value));
-        await AddAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
-        await AddAsync("attributes.txt", AttributeName.Prefix, each =>
+        await AddEntriesAsync(
+            "fence-history.txt", FenceHistoryLine.Prefix, each => FenceHistoryLine.FormatFields(each.Value));
+        await AddEntriesAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
+        await AddEntriesAsync("attributes.txt", AttributeName.Prefix, each =>
             $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.Masked : each.Value)}");
         // Leave out the entries for applications' keys, because those keys are application data.
         _files["audit.txt"] = string.Concat(
             from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit)
             from line in entry.Value.Split('\n')
             where line.StartsWith("at=", StringComparison.Ordinal) || line.Contains($"key=\"{ClusterEntry.Prefix}")
-            select FenceHistoryLine.Of(line) + "\n");
+            select FenceHistoryLine.FormatFields(line) + "\n");
 
         // Adds a file with one line for each entry under the prefix, except those that are formatted as empty.
-        async Task AddAsync(string name, string prefix, Func<Entry, string> show)
+        async Task AddEntriesAsync(string name, string prefix, Func<Entry, string> format)
         {
             var found = await node.State.ListKnownAsync(prefix, limit);
-            _files[name] = string.Concat(found.Select(show).Select(line => line == "" ? "" : line + "\n"));
+            _files[name] = string.Concat(found.Select(format).Select(line => line == "" ? "" : line + "\n"));
         }
     }
 
@@ -140,28 +142,28 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             _files[name] = header + text;
             ClusterFile ??= file;
         }
-        else Gaps.Add($"{name}: it is not valid YAML; see 'ocf config check'");
+        else MissingParts.Add($"{name}: it is not valid YAML; see 'ocf config check'");
     }
 
-    private async Task AddOutputAsync(string name, params string[] command)
+    private async Task AddCommandOutputAsync(string name, params string[] command)
     {
         var output = new StringWriter();
         var error = new StringWriter();
-        if (await run(command, new Terminal(output, error)) == ExitCode.Success) _files[name] = $"{output}";
-        else Gaps.Add($"{name}: {error}".TrimEnd());
+        if (await runCommand(command, new Terminal(output, error)) == ExitCode.Success) _files[name] = $"{output}";
+        else MissingParts.Add($"{name}: {error}".TrimEnd());
     }
 
     private static async Task<string> ReadJournalAsync(string since)
     {
         using var children = new ChildRunner();
-        string[] call =
+        string[] arguments =
             ["journalctl", "--unit=ocf", "--quiet", "--utc", "--output=short-iso-precise", $"--since={since}"];
-        var path = $"PATH={Environment.GetEnvironmentVariable("PATH")}";
+        var pathVariable = $"PATH={Environment.GetEnvironmentVariable("PATH")}";
         var result = await children.RunAsync(
             new ChildSpec(
                 "/usr/bin/env",
-                call,
-                [path],
+                arguments,
+                [pathVariable],
                 Input: "",
                 TimeSpan.FromMinutes(1),
                 IsUrgent: true) { MaxOutput = MaxLogBytes });

@@ -12,9 +12,9 @@ internal static class CloneNames
     /// <summary>
     /// Returns the resource's id if the name is a pcs-style clone name, and otherwise the name unchanged.
     /// </summary>
-    public static string Resolve(this ClusterStatus status, string name)
+    public static string ResolveCloneName(this ClusterStatus status, string name)
     {
-        if (ResourceTree.WithoutCloneEnding(name) is not { } id) return name;
+        if (ResourceTree.StripCloneSuffix(name) is not { } id) return name;
         var isExistingName = status.Resources.Any(each => each.Id == name || each.Group == name);
         if (isExistingName) return name;
         var isClone = status.Resources.Any(each => each.InClone is not null && each.IsPartOf(id));

@@ -11,7 +11,7 @@ internal static class FenceHistoryLine
     /// <summary>The key prefix of the fencing history in the replicated state.</summary>
     public static string Prefix => StateTopic.PrefixOf(Topics.Fencing);
 
-    private const string Time = "at=";
+    private const string TimeFieldPrefix = "at=";
 
     /// <summary>
     /// Prints an entry as a sentence on a terminal. A pipe gets the stored fields instead, because scripts have no
@@ -19,9 +19,9 @@ internal static class FenceHistoryLine
     /// </summary>
     public static void Write(string entry, Terminal terminal)
     {
-        if (!terminal.OutputIsLive || FenceHistory.Read(entry) is not [var attempt])
+        if (!terminal.IsOutputInteractive || FenceHistory.Read(entry) is not [var attempt])
         {
-            terminal.Output.WriteLine(Of(entry));
+            terminal.Output.WriteLine(FormatFields(entry));
             return;
         }
 
@@ -34,31 +34,32 @@ internal static class FenceHistoryLine
     {
         var target = attempt.Target;
         var executor = attempt.Executor is "" or "?" ? attempt.Coordinator : attempt.Executor;
-        var means = attempt.Device == "" ? $"by {executor}" : $"by {executor}, using {attempt.Device}";
+        var byWhom = attempt.Device == "" ? $"by {executor}" : $"by {executor}, using {attempt.Device}";
         var outcome = attempt.Outcome switch
         {
-            FenceLine.Pending => $"{target} is waiting to be fenced {means}",
+            FenceLine.Pending => $"{target} is waiting to be fenced {byWhom}",
             FenceLine.Confirmed when attempt.Device == "" => $"{target} counts as fenced",
-            FenceLine.Confirmed => $"{target} was fenced {means}",
-            "failed" => $"{target} could not be fenced {means}",
-            _ => $"{target} was not confirmed as fenced {means}",
+            FenceLine.Confirmed => $"{target} was fenced {byWhom}",
+            "failed" => $"{target} could not be fenced {byWhom}",
+            _ => $"{target} was not confirmed as fenced {byWhom}",
         };
-        var time = attempt.At == 0 ? "" : $"{TimeOf(attempt.At)} ";
+        var time = attempt.At == 0 ? "" : $"{FormatTime(attempt.At)} ";
         var answer = attempt.Text is "" or "off" ? "" : $": {attempt.Text}";
         return time + outcome + answer;
     }
 
     /// <summary>Returns the entry's fields as the cluster stores them, but with a readable time.</summary>
-    public static string Of(string entry)
+    public static string FormatFields(string entry)
     {
         // An entry starts with "at=MILLISECONDS". Any other text is returned unchanged.
-        if (entry.Split(' ', 2) is not [var at, var rest]) return entry;
-        if (!at.StartsWith(Time, StringComparison.Ordinal)) return entry;
-        if (!long.TryParse(at.AsSpan(Time.Length), CultureInfo.InvariantCulture, out var milliseconds)) return entry;
-        var time = milliseconds == 0 ? "(time unknown)     " : TimeOf(milliseconds);
+        if (entry.Split(' ', 2) is not [var timeField, var rest]) return entry;
+        if (!timeField.StartsWith(TimeFieldPrefix, StringComparison.Ordinal)) return entry;
+        if (!long.TryParse(
+            timeField.AsSpan(TimeFieldPrefix.Length), CultureInfo.InvariantCulture, out var milliseconds)) return entry;
+        var time = milliseconds == 0 ? "(time unknown)     " : FormatTime(milliseconds);
         return $"{time} {rest}";
     }
 
-    private static string TimeOf(long milliseconds) =>
+    private static string FormatTime(long milliseconds) =>
         DateTimeOffset.FromUnixTimeMilliseconds(milliseconds).ToString("u", CultureInfo.InvariantCulture);
 }

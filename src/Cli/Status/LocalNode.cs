@@ -30,7 +30,7 @@ internal static class LocalNode
         StatusAsync(socket, stop).GetAwaiter().GetResult();
 
     /// <summary>Returns a node's name as it is spelled in the cluster's configuration.</summary>
-    public static string Spell(this ClusterStatus status, string node) =>
+    public static string NormalizeNodeName(this ClusterStatus status, string node) =>
         NodeName.AsIn(status.Nodes.Select(each => each.Name), node);
 
     /// <summary>
@@ -40,7 +40,7 @@ internal static class LocalNode
     public static async Task<T> CallAsync<T>(
         string? socket, Func<Cluster, CancellationToken, Task<T>> call, CancellationToken stop)
     {
-        var path = PathOf(socket);
+        var path = ResolveSocketPath(socket);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Timeout);
         try
@@ -53,9 +53,9 @@ internal static class LocalNode
         }
         catch (NodeUnavailableException)
         {
-            throw NoNode(path);
+            throw NoNodeFailure(path);
         }
-        catch (Exception fault) when (ExitCode.Of(fault) is { } code)
+        catch (Exception fault) when (ExitCode.FromException(fault) is { } code)
         {
             throw new CommandFailure(code, fault.Message);
         }
@@ -65,10 +65,10 @@ internal static class LocalNode
     /// Returns the path of the socket: the given one, else <c>OCF_SOCKET</c> as for any client, else the first one
     /// found on this machine.
     /// </summary>
-    public static string PathOf(string? socket)
+    public static string ResolveSocketPath(string? socket)
     {
         if (socket is not null) return socket;
-        if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } named) return named;
+        if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } environmentPath) return environmentPath;
         return NodeSocket.FindAll().Min(StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.NotConnected,
             $"no node runs on this machine (there is no socket in {ClientFrames.SocketFolder}); " +
@@ -76,13 +76,13 @@ internal static class LocalNode
             "or name its socket with --socket");
     }
 
-    public static CommandFailure NoNode(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");
+    public static CommandFailure NoNodeFailure(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");
 
     /// <summary>Describes the user who issues the command, including the real user behind <c>sudo</c>.</summary>
-    public static string Operator()
+    public static string DescribeOperator()
     {
-        var person = Environment.GetEnvironmentVariable("SUDO_USER");
-        var user = person is null or "" ? Environment.UserName : $"{person} as {Environment.UserName}";
+        var sudoUser = Environment.GetEnvironmentVariable("SUDO_USER");
+        var user = sudoUser is null or "" ? Environment.UserName : $"{sudoUser} as {Environment.UserName}";
         return $"{user} on {Environment.MachineName}";
     }
 }

@@ -8,13 +8,13 @@ namespace Ocf.Cli;
 internal static class PacemakerPresence
 {
     /// <summary>The name of the process group that Pacemaker's controller daemons join.</summary>
-    private static readonly string Controllers = GroupName.Of("crmd\0"u8);
+    private static readonly string ControllerGroup = GroupName.Of("crmd\0"u8);
 
-    public static async Task<bool> RunsAsync(Cluster cluster, CancellationToken stop)
+    public static async Task<bool> IsRunningAsync(Cluster cluster, CancellationToken stop)
     {
         try
         {
-            return (await cluster.ListGroupsAsync(stop)).ContainsKey(Controllers);
+            return (await cluster.ListGroupsAsync(stop)).ContainsKey(ControllerGroup);
         }
         catch (RequestRefusedException)
         {
@@ -26,16 +26,16 @@ internal static class PacemakerPresence
     /// Returns the nodes that run Pacemaker, for use in a message. During a view change the list is unavailable, and
     /// the result is "this cluster".
     /// </summary>
-    public static async Task<string> WhereAsync(Cluster cluster, CancellationToken stop)
+    public static async Task<string> DescribeNodesAsync(Cluster cluster, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(LocalNode.Timeout);
         try
         {
-            if (await cluster.ListMembersAsync(Controllers, limit.Token) is [_, ..] members)
+            if (await cluster.ListMembersAsync(ControllerGroup, limit.Token) is [_, ..] members)
                 return string.Join(", ", members.Select(each => each.Node).Distinct().Order());
         }
-        catch (Exception fault) when (fault is OperationCanceledException || ExitCode.Of(fault) is not null)
+        catch (Exception fault) when (fault is OperationCanceledException || ExitCode.FromException(fault) is not null)
         {
             // The message is still correct without the node names.
         }
@@ -46,10 +46,11 @@ internal static class PacemakerPresence
     /// <summary>
     /// Warns, after a standby or maintenance command has succeeded, that it has no effect on Pacemaker's resources.
     /// </summary>
-    public static async Task WarnAsync(ClusterCommand done, string socket, Terminal terminal, CancellationToken stop)
+    public static async Task WarnIfIgnoredAsync(
+        ClusterCommand command, string socket, Terminal terminal, CancellationToken stop)
     {
-        var node = done.Node is null ? "" : $" --node {done.Node}";
-        var remedy = done.Action switch
+        var node = command.Node is null ? "" : $" --node {command.Node}";
+        var remedy = command.Action switch
         {
             OperatorAction.Standby => $"crm_standby{node} --update on",
             OperatorAction.Unstandby => $"crm_standby{node} --delete",
@@ -59,7 +60,7 @@ internal static class PacemakerPresence
         };
         try
         {
-            if (remedy is not null && await LocalNode.CallAsync(socket, RunsAsync, stop))
+            if (remedy is not null && await LocalNode.CallAsync(socket, IsRunningAsync, stop))
                 terminal.Error.WriteLine($"warning: Pacemaker runs the resources, and ignores this; use '{remedy}'");
         }
         catch (CommandFailure)

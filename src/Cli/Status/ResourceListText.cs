@@ -9,15 +9,15 @@ namespace Ocf.Cli;
 /// </param>
 internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSummary> waits)
 {
-    private const int MostNamed = 5;
+    private const int MaxNamesListed = 5;
     private const string CloneSuffix = "-clone";
 
     /// <summary>Formats a note that the preceding line also applies to other resources.</summary>
-    public static string SameFor(IEnumerable<string> others)
+    public static string FormatSameFor(IEnumerable<string> others)
     {
-        var all = others.ToList();
-        var more = all.Count > MostNamed ? $" and {all.Count - MostNamed} more" : "";
-        return $"the same for {string.Join(", ", all.Take(MostNamed))}{more}";
+        var names = others.ToList();
+        var more = names.Count > MaxNamesListed ? $" and {names.Count - MaxNamesListed} more" : "";
+        return $"the same for {string.Join(", ", names.Take(MaxNamesListed))}{more}";
     }
 
     public void Write(IReadOnlyList<ResourceRow> rows)
@@ -25,18 +25,18 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
         writer.WriteLine("Full List of Resources:");
         if (rows.Count == 0) WriteItem(depth: 0, "No resources");
         // An obstacle is the reason why a resource cannot run. Each is printed once, under the first row that has it.
-        var explained = waits.Select(wait => (wait.Subject, wait.Reason)).ToHashSet();
+        var shownAsWaits = waits.Select(wait => (wait.Subject, wait.Reason)).ToHashSet();
         var byObstacle = rows.Where(row => row.Resource.Obstacle != "")
-            .Where(row => !explained.Contains((row.Resource.Group, row.Resource.Obstacle)))
+            .Where(row => !shownAsWaits.Contains((row.Resource.Group, row.Resource.Obstacle)))
             .ToLookup(row => row.Resource.Obstacle);
         ResourceRow? previous = null;
         foreach (var row in rows)
         {
             var resource = row.Resource;
             var depth = WriteHeadings(row, previous);
-            WriteItem(depth, $"{resource.Id}\t({resource.Agent}):\t {State(row)}");
-            var alike = byObstacle[resource.Obstacle];
-            if (alike.FirstOrDefault() == row) WriteObstacle(resource, alike, depth);
+            WriteItem(depth, $"{resource.Id}\t({resource.Agent}):\t {FormatState(row)}");
+            var rowsWithSameObstacle = byObstacle[resource.Obstacle];
+            if (rowsWithSameObstacle.FirstOrDefault() == row) WriteObstacle(resource, rowsWithSameObstacle, depth);
             previous = row;
         }
     }
@@ -47,7 +47,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     private int WriteHeadings(ResourceRow row, ResourceRow? previous)
     {
         var clone = row.Resource.InClone;
-        if (clone is not null && clone != previous?.Resource.InClone) WriteItem(depth: 0, HeadingOf(clone));
+        if (clone is not null && clone != previous?.Resource.InClone) WriteItem(depth: 0, FormatCloneHeading(clone));
         var depth = clone is null ? 0 : 1;
         // The heading of an anonymous clone names its group already.
         if (row.Group == "" || clone is { IsUnique: false }) return depth;
@@ -55,7 +55,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
         return depth + 1;
     }
 
-    private static string HeadingOf(CloneSummary clone)
+    private static string FormatCloneHeading(CloneSummary clone)
     {
         var promotable = clone.IsPromotable ? " (promotable)" : "";
         if (!clone.Id.EndsWith(CloneSuffix, StringComparison.Ordinal))
@@ -64,18 +64,18 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
         return $"Clone Set: {clone.Id} [{clone.Id[..^CloneSuffix.Length]}]{promotable}{unique}:";
     }
 
-    private void WriteObstacle(ResourceSummary resource, IEnumerable<ResourceRow> alike, int depth)
+    private void WriteObstacle(ResourceSummary resource, IEnumerable<ResourceRow> rowsWithSameObstacle, int depth)
     {
         var indent = new string(' ', 6 + 2 * depth);
         writer.WriteLine(indent + resource.Obstacle);
-        var others = alike.Select(row => row.Resource.Group).Distinct().Skip(1).ToList();
-        if (others.Count > 0) writer.WriteLine(indent + SameFor(others));
+        var others = rowsWithSameObstacle.Select(row => row.Resource.Group).Distinct().Skip(1).ToList();
+        if (others.Count > 0) writer.WriteLine(indent + FormatSameFor(others));
     }
 
     private void WriteItem(int depth, string text) =>
         writer.WriteUnwrapped($"{new string(' ', 2 + 2 * depth)}* {text}");
 
-    private static string State(ResourceRow row)
+    private static string FormatState(ResourceRow row)
     {
         string[] words =
         [

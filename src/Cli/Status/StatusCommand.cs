@@ -46,17 +46,17 @@ internal static class StatusCommand
         command.SetAction(async (parsed, stop) =>
         {
             var isFull = parsed.GetValue(full);
-            var form = new Form(
+            var display = new Form(
                 parsed.GetValue(format) ?? "text", isFull || parsed.GetValue(attributes), parsed.GetValue(counters),
                 isFull);
-            if (form is { Format: "oneline", HasAttributes: true })
+            if (display is { Format: "oneline", ShowsAttributes: true })
                 throw new CommandFailure(
                     ExitCode.Usage, $"{(isFull ? full : attributes).Name} needs the format text, json or xml");
-            if (form is { Format: "oneline" or "xml", HasCounters: true })
+            if (display is { Format: "oneline" or "xml", ShowsCounters: true })
                 throw new CommandFailure(ExitCode.Usage, "--counters needs the format text or json");
             return parsed.GetValue(watch)
-                ? await WatchAsync(parsed.GetValue(socket), form, terminal, stop)
-                : Run(parsed.GetValue(socket), form, terminal);
+                ? await WatchAsync(parsed.GetValue(socket), display, terminal, stop)
+                : PrintOnce(parsed.GetValue(socket), display, terminal);
         });
         return command;
     }
@@ -65,34 +65,34 @@ internal static class StatusCommand
     /// Polls the status. On a terminal it redraws the screen; to a pipe it writes only a status that has changed. The
     /// watch continues while the node is down.
     /// </summary>
-    private static async Task<int> WatchAsync(string? socket, Form form, Terminal terminal, CancellationToken stop)
+    private static async Task<int> WatchAsync(string? socket, Form display, Terminal terminal, CancellationToken stop)
     {
         // These ANSI sequences move the cursor home and erase the screen.
-        var clear = terminal.OutputIsLive ? "\e[H\e[J" : "";
-        var last = "";
+        var clearScreen = terminal.IsOutputInteractive ? "\e[H\e[J" : "";
+        var lastOutput = "";
         while (!IsOutputClosed())
         {
             try
             {
                 // Keep the first socket that is found. Otherwise another node that starts on this machine, or its stale
                 // socket, would switch the watch to a different cluster.
-                socket ??= LocalNode.PathOf(socket: null);
-                var status = await ReadAsync(socket, form, stop);
+                socket ??= LocalNode.ResolveSocketPath(socket: null);
+                var status = await ReadAsync(socket, display, stop);
                 // Detect changes in a text without the current time and the ages, which differ at every poll.
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
-                var timeless = TextOf(status with { Details = details }, now: default);
-                if (timeless != last || terminal.OutputIsLive)
-                    terminal.Output.Write(clear + TextOf(status, DateTimeOffset.UtcNow));
-                last = timeless;
+                var textWithoutTimes = Render(status with { Details = details }, now: default);
+                if (textWithoutTimes != lastOutput || terminal.IsOutputInteractive)
+                    terminal.Output.Write(clearScreen + Render(status, DateTimeOffset.UtcNow));
+                lastOutput = textWithoutTimes;
             }
             catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
             {
-                if (failure.Message != last)
+                if (failure.Message != lastOutput)
                 {
-                    last = failure.Message;
-                    terminal.Output.Write(clear);
-                    terminal.Error.WriteLine($"ocf: waiting: {last}");
+                    lastOutput = failure.Message;
+                    terminal.Output.Write(clearScreen);
+                    terminal.Error.WriteLine($"ocf: waiting: {lastOutput}");
                 }
             }
 
@@ -101,11 +101,11 @@ internal static class StatusCommand
 
         return ExitCode.Success;
 
-        string TextOf(ClusterStatus status, DateTimeOffset now)
+        string Render(ClusterStatus status, DateTimeOffset now)
         {
             using var text = new StringWriter();
-            var screen = terminal.Output is WrappingWriter ? new WrappingWriter(text, terminal.Columns) : null;
-            Write(status, form, now, new Terminal(screen ?? (TextWriter)text, terminal.Error));
+            var wrappingWriter = terminal.Output is WrappingWriter ? new WrappingWriter(text, terminal.Columns) : null;
+            Write(status, display, now, new Terminal(wrappingWriter ?? (TextWriter)text, terminal.Error));
             return text.ToString();
         }
     }
@@ -119,17 +119,17 @@ internal static class StatusCommand
     /// <summary>
     /// Fetches the status, the attributes if requested, and the forecast of what the failure of each node would cost.
     /// </summary>
-    private static async Task<ClusterStatus> ReadAsync(string? socket, Form form, CancellationToken stop)
+    private static async Task<ClusterStatus> ReadAsync(string? socket, Form display, CancellationToken stop)
     {
         var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
-        if (form.HasAttributes)
+        if (display.ShowsAttributes)
             status = status with { Attributes = await LocalNode.CallAsync(socket, StatusAttributes.ReadAsync, stop) };
         if (status.IsOfEarlierRelease) return status;
         try
         {
             // A cluster without resources or fence devices may only be providing membership to Pacemaker.
             if (status is { Resources: [], Details.Devices: [] }
-                && await LocalNode.CallAsync(socket, PacemakerPresence.RunsAsync, stop))
+                && await LocalNode.CallAsync(socket, PacemakerPresence.IsRunningAsync, stop))
                 return WithUnknownSurvival(status with { IsBesidePacemaker = true }, "Pacemaker decides");
 
             return status with
@@ -144,31 +144,32 @@ internal static class StatusCommand
         }
     }
 
-    private static ClusterStatus WithUnknownSurvival(ClusterStatus status, string why) => status with
+    private static ClusterStatus WithUnknownSurvival(ClusterStatus status, string reason) => status with
     {
-        Survival = [.. status.Nodes.Where(node => node.IsMember).Select(node => NodeSurvival.Unknown(node.Name, why))],
+        Survival =
+            [.. status.Nodes.Where(node => node.IsMember).Select(node => NodeSurvival.Unknown(node.Name, reason))],
     };
 
-    private static int Run(string? socket, Form form, Terminal terminal)
+    private static int PrintOnce(string? socket, Form display, Terminal terminal)
     {
         try
         {
-            var status = ReadAsync(socket, form, stop: default).GetAwaiter().GetResult();
-            return Write(status, form, DateTimeOffset.UtcNow, terminal);
+            var status = ReadAsync(socket, display, stop: default).GetAwaiter().GetResult();
+            return Write(status, display, DateTimeOffset.UtcNow, terminal);
         }
-        catch (CommandFailure failure) when (form.Format == "oneline")
+        catch (CommandFailure failure) when (display.Format == "oneline")
         {
             terminal.Output.WriteLine($"CLUSTER UNKNOWN: {failure.Message}");
             return StatusOneLine.Unknown;
         }
     }
 
-    private static int Write(ClusterStatus status, Form form, DateTimeOffset now, Terminal terminal)
+    private static int Write(ClusterStatus status, Form display, DateTimeOffset now, Terminal terminal)
     {
-        switch (form.Format)
+        switch (display.Format)
         {
             case "oneline":
-                var (line, exitCode) = StatusOneLine.Of(status);
+                var (line, exitCode) = StatusOneLine.Format(status);
                 terminal.Output.WriteLine(line);
                 return exitCode;
             case "json":
@@ -178,12 +179,12 @@ internal static class StatusCommand
                 terminal.WriteBytes(stream => StatusXml.Write(status, now, stream));
                 break;
             default:
-                new StatusText(terminal.Output, form.HasCounters, form.IsFull).Write(status, now);
+                new StatusText(terminal.Output, display.ShowsCounters, display.IsFull).Write(status, now);
                 break;
         }
 
         return ExitCode.Success;
     }
 
-    private sealed record Form(string Format, bool HasAttributes, bool HasCounters, bool IsFull);
+    private sealed record Form(string Format, bool ShowsAttributes, bool ShowsCounters, bool IsFull);
 }

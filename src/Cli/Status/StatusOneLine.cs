@@ -12,9 +12,9 @@ internal static class StatusOneLine
     public const int Critical = 2;
     public const int Unknown = 3;
 
-    public static (string Line, int ExitCode) Of(ClusterStatus status)
+    public static (string Line, int ExitCode) Format(ClusterStatus status)
     {
-        var verdict = status.Judge();
+        var verdict = status.EvaluateHealth();
         // Nagios treats the text after a '|' as performance data.
         var summary = verdict.Summary.Replace('|', '/');
         return verdict.Level switch
@@ -22,8 +22,8 @@ internal static class StatusOneLine
             HealthLevel.Critical => ($"CLUSTER CRITICAL: {summary}", Critical),
             HealthLevel.Warning => ($"CLUSTER WARN: {summary}", Warning),
             HealthLevel.Unknown => ($"CLUSTER UNKNOWN: {summary}", Unknown),
-            _ => ($"CLUSTER OK: {Words.Count(status.Nodes.Count(node => node.IsMember), "node")} online, "
-                + $"{Words.Count(ResourceRow.AllOf(status).Count, "resource instance")} configured", Ok),
+            _ => ($"CLUSTER OK: {HumanFormat.Count(status.Nodes.Count(node => node.IsMember), "node")} online, "
+                + $"{HumanFormat.Count(ResourceRow.ListRows(status).Count, "resource instance")} configured", Ok),
         };
     }
 }

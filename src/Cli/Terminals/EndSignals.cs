@@ -10,13 +10,13 @@ internal sealed class EndSignals : IDisposable
 
     private readonly CancellationTokenSource _received = new();
     private readonly PosixSignalRegistration[] _registrations;
-    private readonly Func<PosixSignal, bool>? _ends;
+    private readonly Func<PosixSignal, bool>? _isEndSignal;
 
-    /// <param name="ends">Decides whether a signal causes the cancellation. Other signals are ignored.</param>
-    public EndSignals(Func<PosixSignal, bool>? ends = null)
+    /// <param name="isEndSignal">Decides whether a signal causes the cancellation. Other signals are ignored.</param>
+    public EndSignals(Func<PosixSignal, bool>? isEndSignal = null)
     {
-        _ends = ends;
-        _registrations = [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, On))];
+        _isEndSignal = isEndSignal;
+        _registrations = [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, HandleSignal))];
     }
 
     public CancellationToken Token => _received.Token;
@@ -26,11 +26,11 @@ internal sealed class EndSignals : IDisposable
         foreach (var registration in _registrations) registration.Dispose();
     }
 
-    private void On(PosixSignalContext context)
+    private void HandleSignal(PosixSignalContext context)
     {
         // Suppress the signal's default action, which would end the process at once.
         context.Cancel = true;
-        var shouldCancel = _ends is null || _ends(context.Signal);
+        var shouldCancel = _isEndSignal is null || _isEndSignal(context.Signal);
         if (shouldCancel) _ = _received.CancelAsync();
     }
 }

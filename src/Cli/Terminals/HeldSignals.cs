@@ -8,42 +8,42 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class HeldSignals : IDisposable
 {
-    private readonly CancellationTokenSource _first = new();
+    private readonly CancellationTokenSource _firstInterrupt = new();
     private readonly PosixSignalRegistration[] _registrations;
-    private int _count;
+    private int _interruptCount;
 
     /// <param name="warning">The message that is printed at the first Ctrl-C.</param>
     public HeldSignals(Terminal terminal, string warning)
     {
-        void On(PosixSignalContext context)
+        void HandleSignal(PosixSignalContext context)
         {
             // After SIGHUP the terminal is gone, so no warning is printed.
             if (context.Signal == PosixSignal.SIGHUP)
             {
                 context.Cancel = true;
             }
-            else if (Interlocked.Increment(ref _count) == 1)
+            else if (Interlocked.Increment(ref _interruptCount) == 1)
             {
                 context.Cancel = true;
                 terminal.Error.WriteLine($"ocf: {warning}");
-                _first.Cancel();
+                _firstInterrupt.Cancel();
             }
         }
 
         _registrations =
         [
-            PosixSignalRegistration.Create(PosixSignal.SIGINT, On),
-            PosixSignalRegistration.Create(PosixSignal.SIGTERM, On),
-            PosixSignalRegistration.Create(PosixSignal.SIGHUP, On),
+            PosixSignalRegistration.Create(PosixSignal.SIGINT, HandleSignal),
+            PosixSignalRegistration.Create(PosixSignal.SIGTERM, HandleSignal),
+            PosixSignalRegistration.Create(PosixSignal.SIGHUP, HandleSignal),
         ];
     }
 
     /// <summary>Cancelled by the first Ctrl-C, for a command that then tidies up.</summary>
-    public CancellationToken First => _first.Token;
+    public CancellationToken FirstInterrupt => _firstInterrupt.Token;
 
     public void Dispose()
     {
         foreach (var registration in _registrations) registration.Dispose();
-        _first.Dispose();
+        _firstInterrupt.Dispose();
     }
 }

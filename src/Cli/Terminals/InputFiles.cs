@@ -23,7 +23,7 @@ internal static class InputFiles
         }
     }
 
-    public static void Show(IEnumerable<Diagnostic> diagnostics, Terminal terminal)
+    public static void PrintDiagnostics(IEnumerable<Diagnostic> diagnostics, Terminal terminal)
     {
         foreach (var diagnostic in diagnostics) terminal.Error.WriteLine(diagnostic);
     }

@@ -8,18 +8,18 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class NumberOption
 {
-    /// <summary>Creates an option with a default. <paramref name="unit"/> is its placeholder in the help.</summary>
+    /// <summary>Creates an option with a default. <paramref name="helpName"/> is its placeholder in the help.</summary>
     public static Option<int> Create(
-        string name, string unit, string description, int defaultValue, int least = 1, int most = int.MaxValue)
+        string name, string helpName, string description, int defaultValue, int min = 1, int max = int.MaxValue)
     {
         var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => defaultValue };
-        Bound(option, unit, least, most);
+        AddRangeCheck(option, helpName, min, max);
         return option;
     }
 
     /// <summary>Creates an option without a default. Its value is null if it is not given.</summary>
-    public static Option<int?> Optional(
-        string name, string unit, string description, int least = 1, int most = int.MaxValue)
+    public static Option<int?> CreateOptional(
+        string name, string helpName, string description, int min = 1, int max = int.MaxValue)
     {
         var option = new Option<int?>(name) { Description = description };
 
@@ -30,11 +30,11 @@ internal static class NumberOption
             result.AddError($"{name} needs a whole number, not '{result.Tokens[0].Value}'");
             return null;
         };
-        Bound(option, unit, least, most);
+        AddRangeCheck(option, helpName, min, max);
         return option;
     }
 
-    public static Option<int> Jobs()
+    public static Option<int> CreateJobsOption()
     {
         var jobs = Create(
             "--jobs", "N", "Runs at the same time (default: one for each processor)", Environment.ProcessorCount);
@@ -42,15 +42,15 @@ internal static class NumberOption
         return jobs;
     }
 
-    private static void Bound(Option option, string unit, int least, int most)
+    private static void AddRangeCheck(Option option, string helpName, int min, int max)
     {
-        var range = most < int.MaxValue ? $"from {least} to {most}" : $"of at least {least}";
-        option.HelpName = unit;
+        var range = max < int.MaxValue ? $"from {min} to {max}" : $"of at least {min}";
+        option.HelpName = helpName;
         option.Validators.Add(result =>
         {
             // The parser itself rejects a value that is not a number.
-            if (result.Tokens is not [var given] || !int.TryParse(given.Value, out var number)) return;
-            if (number < least || number > most) result.AddError($"{option.Name} needs a number {range}");
+            if (result.Tokens is not [var token] || !int.TryParse(token.Value, out var number)) return;
+            if (number < min || number > max) result.AddError($"{option.Name} needs a number {range}");
         });
     }
 }

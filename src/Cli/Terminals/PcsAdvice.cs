@@ -4,7 +4,7 @@ namespace Ocf.Cli;
 internal static class PcsAdvice
 {
     /// <summary>Returns the advice for a command line, or null if there is none, as for every Ocf command.</summary>
-    public static string? For(IReadOnlyList<string> args) => args.ToArray() switch
+    public static string? Find(IReadOnlyList<string> args) => args.ToArray() switch
     {
         ["-f", ..] or ["cluster", "cib" or "cib-push", ..] =>
             "there is no offline CIB; leave out '-f FILE', 'cluster cib' and 'cib-push', because each command applies "

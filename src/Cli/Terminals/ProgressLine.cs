@@ -9,29 +9,29 @@ namespace Ocf.Cli;
 internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
 {
     private const int BarWidth = 30;
-    private const int FailuresNamed = 200;
+    private const int MaxFailuresShown = 200;
     private const int MaxLineLength = 79;
 
-    private static readonly TimeSpan Refresh = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RedrawInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _lock = new();
 
     /// <summary>On a terminal, the earliest time of the next redraw. In a file, the time of the last line.</summary>
-    private TimeSpan _next;
+    private TimeSpan _throttleTime;
 
     private long _done;
-    private int _width;
-    private long _failures;
+    private int _drawnWidth;
+    private long _failureCount;
 
     /// <summary>Records that <c>count</c> more items are done. Any thread may call it.</summary>
-    public void Advance(string what, long count = 1)
+    public void Advance(string label, long count = 1)
     {
         lock (_lock)
         {
             _done += count;
-            if (terminal.ErrorIsLive) Redraw(what);
-            else if (terminal.ProgressLogInterval is { } every) Log(what, every);
+            if (terminal.IsErrorInteractive) Redraw(label);
+            else if (terminal.ProgressLogInterval is { } interval) Log(label, interval);
         }
     }
 
@@ -44,13 +44,13 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         lock (_lock)
         {
             if (total == 1) return;
-            var showsProgress = terminal.ErrorIsLive || terminal.ProgressLogInterval is not null;
+            var showsProgress = terminal.IsErrorInteractive || terminal.ProgressLogInterval is not null;
             if (!showsProgress) return;
-            _failures++;
+            _failureCount++;
             // The first failure beyond the limit prints a notice, and later ones print nothing.
-            if (_failures > FailuresNamed + 1) return;
+            if (_failureCount > MaxFailuresShown + 1) return;
             Clear();
-            terminal.Error.WriteLine(_failures > FailuresNamed ? "further failures are named at the end" : text);
+            terminal.Error.WriteLine(_failureCount > MaxFailuresShown ? "further failures are named at the end" : text);
             terminal.Error.Flush();
         }
     }
@@ -61,45 +61,45 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         lock (_lock) Clear();
     }
 
-    public static string Line(long done, long total, string what)
+    public static string FormatLine(long done, long total, string label)
     {
-        var full = (int)(BarWidth * done / Math.Max(1, total));
-        var text = $"[{new string('#', full)}{new string('.', BarWidth - full)}] {done}/{total} {what}";
+        var filledWidth = (int)(BarWidth * done / Math.Max(1, total));
+        var text = $"[{new string('#', filledWidth)}{new string('.', BarWidth - filledWidth)}] {done}/{total} {label}";
         return text.Length <= MaxLineLength ? text : text[..MaxLineLength];
     }
 
-    private void Redraw(string what)
+    private void Redraw(string label)
     {
-        if (_clock.Elapsed < _next && _done < total) return;
-        _next = _clock.Elapsed + Refresh;
-        Draw(Line(_done, total, what));
+        if (_clock.Elapsed < _throttleTime && _done < total) return;
+        _throttleTime = _clock.Elapsed + RedrawInterval;
+        Draw(FormatLine(_done, total, label));
     }
 
-    private void Log(string what, TimeSpan every)
+    private void Log(string label, TimeSpan interval)
     {
         var now = _clock.Elapsed;
-        if (now < _next + every) return;
-        _next = now;
-        var left = now * ((total - _done) / (double)Math.Max(1, _done));
+        if (now < _throttleTime + interval) return;
+        _throttleTime = now;
+        var remainingTime = now * ((total - _done) / (double)Math.Max(1, _done));
         terminal.Error.WriteLine(
-            $"{100 * _done / Math.Max(1, total)} % ({_done}/{total}) after {Words.Span(now)}, about "
-            + $"{Words.Span(left)} left: {what}");
+            $"{100 * _done / Math.Max(1, total)} % ({_done}/{total}) after {HumanFormat.Duration(now)}, about "
+            + $"{HumanFormat.Duration(remainingTime)} left: {label}");
         terminal.Error.Flush();
     }
 
     private void Clear()
     {
-        if (_width == 0) return;
+        if (_drawnWidth == 0) return;
         Draw("");
         terminal.Error.Write('\r');
-        _width = 0;
-        _next = TimeSpan.Zero;
+        _drawnWidth = 0;
+        _throttleTime = TimeSpan.Zero;
     }
 
     private void Draw(string text)
     {
-        terminal.Error.Write("\r" + text.PadRight(_width));
+        terminal.Error.Write("\r" + text.PadRight(_drawnWidth));
         terminal.Error.Flush();
-        _width = Math.Max(_width, text.Length);
+        _drawnWidth = Math.Max(_drawnWidth, text.Length);
     }
 }

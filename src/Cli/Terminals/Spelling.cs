@@ -24,12 +24,12 @@ internal static class Spelling
     public static string? NearestOption(CommandResult command, string word)
     {
         var names = new List<string>();
-        for (SymbolResult? at = command; at is not null; at = at.Parent)
+        for (SymbolResult? current = command; current is not null; current = current.Parent)
         {
-            if (at is not CommandResult outer) continue;
+            if (current is not CommandResult commandResult) continue;
             // The options of a parent apply only if they are recursive.
-            var applicable = outer.Command.Options.Where(one => at == command || one.Recursive);
-            names.AddRange(applicable.Select(one => one.Name));
+            var applicable = commandResult.Command.Options.Where(option => current == command || option.Recursive);
+            names.AddRange(applicable.Select(option => option.Name));
         }
 
         return Nearest(word, names);
@@ -44,16 +44,16 @@ internal static class Spelling
         var edits = new int[from.Length + 1, to.Length + 1];
         for (var i = 0; i <= from.Length; i++)
             for (var j = 0; j <= to.Length; j++)
-                edits[i, j] = i == 0 || j == 0 ? i + j : Cheapest(edits, from, to, i, j);
+                edits[i, j] = i == 0 || j == 0 ? i + j : ComputeCell(edits, from, to, i, j);
         return edits[from.Length, to.Length];
     }
 
     /// <summary>Computes the distance between the first i letters of one word and the first j of the other.</summary>
-    private static int Cheapest(int[,] edits, string from, string to, int i, int j)
+    private static int ComputeCell(int[,] edits, string from, string to, int i, int j)
     {
-        var replaced = edits[i - 1, j - 1] + (from[i - 1] == to[j - 1] ? 0 : 1);
-        var best = Math.Min(replaced, Math.Min(edits[i - 1, j], edits[i, j - 1]) + 1);
-        var swapped = i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1];
-        return swapped ? Math.Min(best, edits[i - 2, j - 2] + 1) : best;
+        var replacementCost = edits[i - 1, j - 1] + (from[i - 1] == to[j - 1] ? 0 : 1);
+        var best = Math.Min(replacementCost, Math.Min(edits[i - 1, j], edits[i, j - 1]) + 1);
+        var isTransposition = i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1];
+        return isTransposition ? Math.Min(best, edits[i - 2, j - 2] + 1) : best;
     }
 }

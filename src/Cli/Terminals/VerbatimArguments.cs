@@ -11,24 +11,24 @@ internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
     /// <summary>
     /// Inserts <c>--</c> before the program's name, because the parser would otherwise pick up options after it.
     /// </summary>
-    public static IReadOnlyList<string> EndOptions(Command command, IReadOnlyList<string> args)
+    public static IReadOnlyList<string> InsertOptionTerminator(Command command, IReadOnlyList<string> args)
     {
-        for (var at = 0; at < args.Count && args[at] != "--"; at++)
+        for (var index = 0; index < args.Count && args[index] != "--"; index++)
         {
-            var word = args[at];
-            if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } inner)
+            var word = args[index];
+            if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } subcommand)
             {
-                command = inner;
+                command = subcommand;
             }
-            else if (command.Options.Any(each => TakesValue(each, word)))
+            else if (command.Options.Any(each => IsOptionWithValue(each, word)))
             {
-                at++; // Skip the option's value.
+                index++; // Skip the option's value.
             }
             else if (!word.StartsWith('-') || IsMistakenForHelp(word))
             {
                 // This is the first positional word, which is the program's name if the command runs a program.
                 if (command.Arguments is not [.., VerbatimArguments]) return args;
-                return [.. args.Take(at), "--", .. args.Skip(at)];
+                return [.. args.Take(index), "--", .. args.Skip(index)];
             }
         }
 
@@ -41,6 +41,6 @@ internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
     /// </summary>
     private static bool IsMistakenForHelp(string word) => word is ['-', 'h', _, ..] and not "-help";
 
-    private static bool TakesValue(Option option, string word) =>
+    private static bool IsOptionWithValue(Option option, string word) =>
         (option.Name == word || option.Aliases.Contains(word)) && option.ValueType != typeof(bool);
 }

@@ -22,25 +22,27 @@ internal static class TransactionCommand
                 async (_, cluster, stop) =>
                 {
                     foreach (var transaction in await cluster.Transactions.ListAsync(stop))
-                        terminal.Output.WriteLine(TransactionText.Line(transaction, DateTimeOffset.UtcNow));
+                        terminal.Output.WriteLine(TransactionText.FormatLine(transaction, DateTimeOffset.UtcNow));
                 }),
             ClientCommand.Create(
                 "resolve", "Roll back an open transaction, or forget one that a store has contradicted", [id],
                 async (parsed, cluster, stop) =>
                 {
-                    var wanted = parsed.GetRequiredValue(id);
-                    if (!await cluster.Transactions.ResolveAsync(wanted, stop))
+                    var transactionId = parsed.GetRequiredValue(id);
+                    if (!await cluster.Transactions.ResolveAsync(transactionId, stop))
                         throw new CommandFailure(
-                            ExitCode.Unsatisfied, $"'{wanted}' is neither open nor contradicted");
+                            ExitCode.Unsatisfied, $"'{transactionId}' is neither open nor contradicted");
                 }),
             ClientCommand.Create(
                 "force", "Decide about a prepared transaction whose superior coordinator is lost", [id, decision],
                 async (parsed, cluster, stop) =>
                 {
-                    var wanted = parsed.GetRequiredValue(id);
-                    if (!await cluster.Transactions.ForceAsync(wanted, parsed.GetValue(decision) == "commit", stop))
+                    var transactionId = parsed.GetRequiredValue(id);
+                    if (!await cluster.Transactions
+                        .ForceAsync(transactionId, parsed.GetValue(decision) == "commit", stop))
                         throw new CommandFailure(
-                            ExitCode.Unsatisfied, $"'{wanted}' waits for no superior: see 'ocf transaction list'");
+                            ExitCode.Unsatisfied,
+                            $"'{transactionId}' waits for no superior: see 'ocf transaction list'");
                 }),
         };
     }

@@ -5,7 +5,7 @@ namespace Ocf.Cli;
 /// <summary>Formats a transaction as a line of text.</summary>
 internal static class TransactionText
 {
-    public static string Line(TransactionInfo transaction, DateTimeOffset now)
+    public static string FormatLine(TransactionInfo transaction, DateTimeOffset now)
     {
         var stores = string.Join(" and ", transaction.Stores);
         // The superior is the external coordinator that decides the outcome of a subordinate transaction.
@@ -19,7 +19,7 @@ internal static class TransactionText
             TransactionProgress.RolledBackByHand => $"rolled back by hand, without {superior}",
             _ => $"contradicted by {(transaction.Superior is null ? stores : superior)}",
         };
-        var age = transaction.Began is { } began ? $", begun {Words.Span(now - began)} ago" : "";
+        var age = transaction.Began is { } began ? $", begun {HumanFormat.Duration(now - began)} ago" : "";
         return $"{transaction.Id}: {state}{age} by {transaction.Program}";
     }
 }

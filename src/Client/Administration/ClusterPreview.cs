@@ -21,13 +21,13 @@ public sealed class ClusterPreview : IClusterPreview
     public Task<IReadOnlyList<PreviewStep>> CommandAsync(
         ClusterCommand command, CancellationToken cancellation = default)
     {
-        var order = command.ToRequest();
-        return AskAsync(new PreviewCommand(order.Action, order.Node, order.Subject), cancellation);
+        var request = command.ToRequest();
+        return GetStepsAsync(new PreviewCommand(request.Action, request.Node, request.Subject), cancellation);
     }
 
     /// <summary>Returns the steps that the cluster would take if another node were fenced.</summary>
     public Task<IReadOnlyList<PreviewStep>> LossAsync(string node, CancellationToken cancellation = default) =>
-        AskAsync(new PreviewLoss(node), cancellation);
+        GetStepsAsync(new PreviewLoss(node), cancellation);
 
     /// <summary>
     /// Returns the steps that the cluster would take if a node attribute or ticket had the given value. Null removes
@@ -35,7 +35,7 @@ public sealed class ClusterPreview : IClusterPreview
     /// </summary>
     public Task<IReadOnlyList<PreviewStep>> AttributeAsync(
         AttributeName name, string? value, CancellationToken cancellation = default) =>
-        AskAsync(new PreviewAttribute(name.Key, value), cancellation);
+        GetStepsAsync(new PreviewAttribute(name.Key, value), cancellation);
 
     /// <summary>The configuration and state of the cluster as a CIB, which <c>ocf simulate</c> reads.</summary>
     public async Task<string> GetCibAsync(CancellationToken cancellation = default)
@@ -55,7 +55,7 @@ public sealed class ClusterPreview : IClusterPreview
         return parts[0] with { Steps = [.. parts.SelectMany(part => part.Steps)] };
     }
 
-    private async Task<IReadOnlyList<PreviewStep>> AskAsync(PreviewRequest request, CancellationToken cancellation)
+    private async Task<IReadOnlyList<PreviewStep>> GetStepsAsync(PreviewRequest request, CancellationToken cancellation)
     {
         var answer = await ReadAsync(request, cancellation).ConfigureAwait(false);
         return answer.Outcome switch

@@ -17,7 +17,7 @@ public sealed record ClusterStatus(
 {
     internal const string PacemakerNotice = "Pacemaker manages resources and fences in this cluster; see crm_mon";
 
-    private const string EarlierVersion = "0.1.0";
+    private const string LegacyVersion = "0.1.0";
 
     /// <summary>The node that answers, its view, fencing, bans and components.</summary>
     public StatusDetails Details { get; init; } = StatusDetails.Empty;
@@ -41,22 +41,22 @@ public sealed record ClusterStatus(
     /// Whether the node runs release 0.1.0. Such a node reports no agents, does not distinguish unclean nodes from
     /// those that are off, and reports only its name, members and quorum in the details.
     /// </summary>
-    public bool IsOfEarlierRelease => Details.Version == EarlierVersion;
+    public bool IsOfEarlierRelease => Details.Version == LegacyVersion;
 
     /// <summary>The name of the oldest member; empty without a view.</summary>
     public string Coordinator => Details.View is { } view ? NameOf(view.Coordinator) : "";
 
     /// <summary>What an administrator should know or fix, in sentences.</summary>
     public IEnumerable<string> Warnings =>
-        WarningsOfRelease.Concat(ToSnapshot().Findings.Select(each => each.Sentence)).Concat(WarningsOfReports);
+        ReleaseWarnings.Concat(ToSnapshot().Findings.Select(each => each.Sentence)).Concat(ReportWarnings);
 
     /// <summary>The warning that the node is too old to report everything, if it is.</summary>
-    internal IEnumerable<string> WarningsOfRelease
+    internal IEnumerable<string> ReleaseWarnings
     {
         get
         {
             if (IsOfEarlierRelease)
-                yield return $"this node runs release {EarlierVersion}, and reports only nodes and resources to a "
+                yield return $"this node runs release {LegacyVersion}, and reports only nodes and resources to a "
                     + "later client; a node that is shown offline may be unclean";
         }
     }
@@ -64,17 +64,17 @@ public sealed record ClusterStatus(
     /// <summary>
     /// The warnings that this client derives from what the members report, as opposed to the health findings of a node.
     /// </summary>
-    internal IEnumerable<string> WarningsOfReports
+    internal IEnumerable<string> ReportWarnings
     {
         get
         {
-            var self = Details.Node;
+            var localNode = Details.Node;
             foreach (var resource in Resources)
                 foreach (var instance in resource.Instances.Where(each => each.IsDegraded))
                     yield return $"{resource.Id} on {instance.Node} is {instance.Reason}";
-            if (IsBesidePacemaker) yield return $"{self}: {PacemakerNotice}";
+            if (IsBesidePacemaker) yield return $"{localNode}: {PacemakerNotice}";
             if (Details.View is not null && !IsComplete)
-                yield return $"{self} knows its own resources only: another member has not reported what it runs";
+                yield return $"{localNode} knows its own resources only: another member has not reported what it runs";
         }
     }
 
@@ -82,7 +82,7 @@ public sealed record ClusterStatus(
     public bool IsComplete => Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
 
     /// <summary>Whether all members have reported, and no instance is changing.</summary>
-    internal bool IsAtRest =>
+    internal bool IsSettled =>
         IsComplete && !Resources.Any(resource => resource.Instances.Any(instance => instance.State.IsChanging()));
 
     /// <summary>
@@ -115,7 +115,7 @@ public sealed record ClusterStatus(
 
     internal ClusterSnapshot ToSnapshot() => new(new StatusTold(Nodes, Resources, Details), Facts);
 
-    internal HealthVerdict Judge() => new(ToSnapshot(), Survival);
+    internal HealthVerdict EvaluateHealth() => new(ToSnapshot(), Survival);
 
     /// <summary>Reads the status for display and monitoring, including the warnings of all members.</summary>
     /// <param name="link">The connection to the node on this machine.</param>
@@ -127,11 +127,12 @@ public sealed record ClusterStatus(
         var request = new GetHealthFacts(GetStatus.InteractiveTimeout, explain);
         try
         {
-            var (parts, standing) = await link.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
-            var whole = ClusterSnapshot.Join(parts);
-            return new ClusterStatus(standing.View, standing.IsQuorate, whole.Status.Nodes, whole.Status.Resources)
+            var (parts, quorumState) = await link.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
+            var snapshot = ClusterSnapshot.Join(parts);
+            return new ClusterStatus(
+                quorumState.View, quorumState.IsQuorate, snapshot.Status.Nodes, snapshot.Status.Resources)
             {
-                Details = whole.Details, Facts = whole.Facts,
+                Details = snapshot.Details, Facts = snapshot.Facts,
             };
         }
         catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
@@ -145,20 +146,20 @@ public sealed record ClusterStatus(
     internal static async Task<ClusterStatus> GetAsync(
         INodeLink link, GetStatus request, CancellationToken cancellation)
     {
-        var (parts, standing) = await link.CallAsync<StatusTold>(request, cancellation).ConfigureAwait(false);
+        var (parts, quorumState) = await link.CallAsync<StatusTold>(request, cancellation).ConfigureAwait(false);
         var (nodes, resources, details) = StatusTold.Join(parts);
-        var status = new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources);
+        var status = new ClusterStatus(quorumState.View, quorumState.IsQuorate, nodes, resources);
         if (details is not null) return status with { Details = details };
         // Only a node of release 0.1.0 sends no details. They are filled in from its membership.
         if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
         try
         {
             var membership = await MembershipCalls.GetAsync(link, cancellation).ConfigureAwait(false);
-            return status.OfEarlierRelease(membership);
+            return status.WithLegacyDetails(membership);
         }
         catch (RequestRefusedException)
         {
-            return status.OfEarlierRelease(Membership.Unknown); // A remote node has no membership.
+            return status.WithLegacyDetails(Membership.Unknown); // A remote node has no membership.
         }
     }
 
@@ -166,9 +167,9 @@ public sealed record ClusterStatus(
     /// Completes the status of a 0.1.0 node. Such a node reports no node numbers, so a node's position in the list is
     /// used as its number.
     /// </summary>
-    private ClusterStatus OfEarlierRelease(Membership membership)
+    private ClusterStatus WithLegacyDetails(Membership membership)
     {
-        NodeSummary[] nodes = [.. Nodes.Select((node, place) => node with { Number = place })];
+        NodeSummary[] nodes = [.. Nodes.Select((node, position) => node with { Number = position })];
         Ocf.Nodes.Member[] members =
         [
             .. from member in membership.Members
@@ -176,7 +177,7 @@ public sealed record ClusterStatus(
                select new Ocf.Nodes.Member(new NodeId((byte)node.Number), member.Incarnation, Born: 0),
         ];
         var view = members.Length == 0 ? null : new View(ViewId.FromPacked(membership.View), members, LastSeen: []);
-        var details = Details with { Node = membership.Node, Version = EarlierVersion, IsQuorate = IsQuorate };
+        var details = Details with { Node = membership.Node, Version = LegacyVersion, IsQuorate = IsQuorate };
         return this with { Nodes = nodes, Details = details with { View = view } };
     }
 }

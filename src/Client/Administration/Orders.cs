@@ -17,14 +17,14 @@ namespace Ocf.Client;
 /// <exception cref="NodeUnavailableException">No node answers on this machine, so nothing was done.</exception>
 public sealed class Orders : IOrders
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// Extra time to wait after a command's timeout, because a running node then answers and reports what it is still
     /// waiting for.
     /// </summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan AnswerGrace = TimeSpan.FromSeconds(10);
 
     private readonly INodeLink _link;
 
@@ -128,20 +128,20 @@ public sealed class Orders : IOrders
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public async Task<CommandOutcome> RunAsync(ClusterCommand command, CancellationToken cancellation = default)
     {
-        var order = await AdaptAsync(command.ToRequest(), cancellation).ConfigureAwait(false);
+        var order = await AdaptToEarlierReleaseAsync(command.ToRequest(), cancellation).ConfigureAwait(false);
         var answer = await SendOnceAsync(order, order.Patience, cancellation).ConfigureAwait(false);
-        Judge(answer, mayBeDone: false);
-        var done = new CommandOutcome(!answer.WasSoAlready, Status: null, Shortfall: null);
-        if (command.NoWait || command.Action == OperatorAction.Leave) return done;
+        ThrowIfNotDone(answer, mayHaveBeenExecuted: false);
+        var outcome = new CommandOutcome(!answer.WasSoAlready, Status: null, Shortfall: null);
+        if (command.NoWait || command.Action == OperatorAction.Leave) return outcome;
         try
         {
             var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
             var shortfall = new StatusTold(status.Nodes, status.Resources, status.Details).ShortfallOf(order);
-            return done with { Status = status, Shortfall = shortfall };
+            return outcome with { Status = status, Shortfall = shortfall };
         }
         catch (NodeUnavailableException)
         {
-            return done; // The node is gone, as happens after locking it.
+            return outcome; // The node is gone, as happens after locking it.
         }
     }
 
@@ -151,7 +151,7 @@ public sealed class Orders : IOrders
     public async Task SettleAsync(TimeSpan timeout, CancellationToken cancellation = default)
     {
         var answer = await SendOnceAsync(new AwaitSettled(timeout), timeout, cancellation).ConfigureAwait(false);
-        Judge(answer, mayBeDone: true);
+        ThrowIfNotDone(answer, mayHaveBeenExecuted: true);
     }
 
     /// <summary>
@@ -161,22 +161,23 @@ public sealed class Orders : IOrders
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public async Task StopClusterAsync(TimeSpan timeout, CancellationToken cancellation = default)
     {
-        string daemon;
+        string daemonProcPath;
         using (var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false))
-            daemon = $"/proc/{connection.ReadProcessId()}";
+            daemonProcPath = $"/proc/{connection.ReadProcessId()}";
         var answer = await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false);
-        Judge(answer, mayBeDone: false);
+        ThrowIfNotDone(answer, mayHaveBeenExecuted: false);
 
         // Until the local daemon has exited, 'systemctl start' does nothing.
-        for (var waited = TimeSpan.Zero; waited < ExitTimeout && Directory.Exists(daemon); waited += Pause)
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+        for (var waited = TimeSpan.Zero; waited < ExitTimeout && Directory.Exists(daemonProcPath); waited +=
+            PollInterval)
+            await ClientEnvironment.DelayAsync(PollInterval, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
     /// Adapts a command for a node of an earlier release, or refuses it. Such a node ignores the fields of protocol
     /// level 3, so a ban would never expire, for example.
     /// </summary>
-    private async Task<OrderGiven> AdaptAsync(OrderGiven order, CancellationToken cancellation)
+    private async Task<OrderGiven> AdaptToEarlierReleaseAsync(OrderGiven order, CancellationToken cancellation)
     {
         if (order.Action != OperatorAction.Leave && order.Lifetime == TimeSpan.Zero) return order;
         var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
@@ -192,16 +193,16 @@ public sealed class Orders : IOrders
 
     private async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation)
     {
-        using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(Grace);
+        using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
+        deadline.CancelAfter(AnswerGrace);
         try
         {
             var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout);
-            return await ClusterStatus.GetAsync(_link, request, limit.Token).ConfigureAwait(false);
+            return await ClusterStatus.GetAsync(_link, request, deadline.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new NodeUnavailableException(_link.AtNode("the node has not answered in time"));
+            throw new NodeUnavailableException(_link.WithSocketPath("the node has not answered in time"));
         }
     }
 
@@ -210,17 +211,17 @@ public sealed class Orders : IOrders
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, OrderGiven.MaxPatience);
-        using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(timeout + Grace);
+        using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
+        deadline.CancelAfter(timeout + AnswerGrace);
         try
         {
-            var responses = await _link.TryCallAsync<OrderAnswered>(request, limit.Token, timeout)
+            var responses = await _link.TryCallAsync<OrderAnswered>(request, deadline.Token, timeout)
                 .ConfigureAwait(false);
             return responses?.Parts[0] ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new OutcomeUnknownException(_link.AtNode("the node has not answered in time"));
+            throw new OutcomeUnknownException(_link.WithSocketPath("the node has not answered in time"));
         }
     }
 
@@ -231,15 +232,17 @@ public sealed class Orders : IOrders
     {
         // The last argument is a random deduplication key (Once), which lets the cluster recognise a retry.
         var order = new OrderGiven(
-            action, node ?? "", subject, Patience, IsToBeCarriedOut: true, ClientEnvironment.NewName());
-        var began = ClientEnvironment.Timestamp;
+            action, node ?? "", subject, Patience, IsToBeCarriedOut: true, ClientEnvironment.NewUniqueName());
+        var startedAt = ClientEnvironment.Timestamp;
         using var timeout = ClientEnvironment.CreateLinkedSource(cancellation);
-        timeout.CancelAfter(Patience + Grace);
+        timeout.CancelAfter(Patience + AnswerGrace);
         try
         {
-            for (var rest = Patience; rest > TimeSpan.Zero; rest = Patience - ClientEnvironment.Since(began))
+            for (var remaining = Patience; remaining > TimeSpan.Zero; remaining =
+                Patience - ClientEnvironment.ElapsedSince(startedAt))
             {
-                var answer = await AttemptAsync(order with { Patience = rest }, timeout.Token).ConfigureAwait(false);
+                var answer =
+                    await AttemptAsync(order with { Patience = remaining }, timeout.Token).ConfigureAwait(false);
                 if (answer is null)
                 {
                     // The node ended, and may have forwarded the command first. Without a key the command cannot be
@@ -254,12 +257,12 @@ public sealed class Orders : IOrders
                 }
                 else
                 {
-                    Judge(answer, order.IsRetry);
+                    ThrowIfNotDone(answer, order.IsRetry);
                     // After a retry, "already in that state" may be the effect of the first attempt.
                     return order.IsRetry || !answer.WasSoAlready;
                 }
 
-                await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+                await ClientEnvironment.DelayAsync(PollInterval, cancellation).ConfigureAwait(false);
             }
         }
         catch (RequestRefusedException refused) when (order.IsRetry)
@@ -269,7 +272,7 @@ public sealed class Orders : IOrders
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            throw new OutcomeUnknownException(_link.AtNode("the node has not answered in time"));
+            throw new OutcomeUnknownException(_link.WithSocketPath("the node has not answered in time"));
         }
 
         throw new OutcomeUnknownException(_link.WhyUnanswered);
@@ -283,7 +286,7 @@ public sealed class Orders : IOrders
             : await _link.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         if (connection is null) return null;
         if (order.IsRetry) await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(order, cancellation).ConfigureAwait(false);
+        await connection.SendAsync(order, cancellation).ConfigureAwait(false);
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is OrderAnswered answer) return answer;
         if (connection.IsFrozen) throw new OutcomeUnknownException(connection.WhyUnanswered);
@@ -292,12 +295,14 @@ public sealed class Orders : IOrders
 
     /// <summary>
     /// Throws the exception that matches the answer, unless the command was carried out.
-    /// <paramref name="mayBeDone"/>: whether even a refusal means an unknown outcome, as after an earlier attempt.
+    /// <paramref name="mayHaveBeenExecuted"/>: whether even a refusal means an unknown outcome, as after an earlier
+    /// attempt.
     /// </summary>
-    private static void Judge(OrderAnswered answer, bool mayBeDone)
+    private static void ThrowIfNotDone(OrderAnswered answer, bool mayHaveBeenExecuted)
     {
         if (answer.Outcome == OperatorOutcome.Done) return;
-        if (answer.Outcome == OperatorOutcome.Unknown || mayBeDone) throw new OutcomeUnknownException(answer.Why);
+        if (answer.Outcome == OperatorOutcome.Unknown || mayHaveBeenExecuted)
+            throw new OutcomeUnknownException(answer.Why);
         throw new RequestRefusedException(answer.Why)
         {
             IsNotFound = answer.IsNotFound,

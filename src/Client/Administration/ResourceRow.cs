@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// A row of the resource list in every format: an active instance, or a resource that is active nowhere. As in
 /// <c>crm_mon</c>, a failed instance counts as started, because it may still be active.
 /// </summary>
-internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource, InstanceSummary? active)
+internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource, InstanceSummary? activeInstance)
 {
     public ResourceSummary Resource => resource;
 
@@ -14,20 +14,20 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     public string Group => resource.Group == resource.Id ? "" : resource.Group;
 
     /// <summary>The instance's node. Empty if the resource is active on no node that has reported.</summary>
-    public string Node => active?.Node ?? "";
+    public string Node => activeInstance?.Node ?? "";
 
     public ResourceState State
     {
         get
         {
             if (IsFailed) return ResourceState.Started;
-            return active?.State ?? (IsKnownStopped ? ResourceState.Stopped : ResourceState.Unknown);
+            return activeInstance?.State ?? (IsKnownStopped ? ResourceState.Stopped : ResourceState.Unknown);
         }
     }
 
-    public bool IsFailed => active?.State is ResourceState.Failed or ResourceState.StopFailed;
+    public bool IsFailed => activeInstance?.State is ResourceState.Failed or ResourceState.StopFailed;
 
-    public bool IsBlocked => active?.State == ResourceState.StopFailed;
+    public bool IsBlocked => activeInstance?.State == ResourceState.StopFailed;
 
     public bool IsManaged => resource.IsManaged && !status.Nodes.Any(node => node.IsInMaintenance && node.Name == Node);
 
@@ -35,25 +35,25 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
         ResourceJudge.IsAllKnown(status.Nodes) && resource.Instances.All(each => each.State == ResourceState.Stopped);
 
     /// <summary>Returns a row for each active instance, and one for each resource that has none.</summary>
-    public static IReadOnlyList<ResourceRow> AllOf(ClusterStatus status)
+    public static IReadOnlyList<ResourceRow> ListRows(ClusterStatus status)
     {
         List<ResourceRow> rows = [];
         foreach (var resource in status.Resources)
         {
-            var activeRows = InstancesOf(status, resource)
+            var activeRows = GetKnownInstances(status, resource)
                 .Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
                 .Select(instance => new ResourceRow(status, resource, instance));
-            rows.AddRange(activeRows.DefaultIfEmpty(new ResourceRow(status, resource, active: null)));
+            rows.AddRange(activeRows.DefaultIfEmpty(new ResourceRow(status, resource, activeInstance: null)));
         }
 
         return rows;
     }
 
     /// <summary>Returns the instances with a fail count. One without a reason gets the reason "failed".</summary>
-    public static List<(ResourceSummary Resource, InstanceSummary Instance)> FailuresOf(ClusterStatus status) =>
+    public static List<(ResourceSummary Resource, InstanceSummary Instance)> ListFailures(ClusterStatus status) =>
     [
         .. from resource in status.Resources
-           from instance in InstancesOf(status, resource)
+           from instance in GetKnownInstances(status, resource)
            where instance.FailCount > 0
            select (resource, instance.Reason == "" ? instance with { Reason = "failed" } : instance),
     ];
@@ -62,7 +62,7 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     /// Returns a resource's instances, the local node's first. Until all members have reported, returns only the local
     /// one.
     /// </summary>
-    private static IEnumerable<InstanceSummary> InstancesOf(ClusterStatus status, ResourceSummary resource) =>
+    private static IEnumerable<InstanceSummary> GetKnownInstances(ClusterStatus status, ResourceSummary resource) =>
         resource.Instances.Where(each => each.Node == status.Details.Node || status.IsComplete)
             .OrderBy(each => each.Node != status.Details.Node);
 }

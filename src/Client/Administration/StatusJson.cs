@@ -26,21 +26,21 @@ internal static class StatusJson
         json.WriteString("view", status.ViewName);
         json.WriteString("updatedAt", now.UtcDateTime);
         WriteTime(json, "changedAt", status.Details.ChangedAt);
-        WriteHealth(json, status.Judge());
-        Array(json, "notices", status.Facts.Notices, notice =>
+        WriteHealth(json, status.EvaluateHealth());
+        WriteObjects(json, "notices", status.Facts.Notices, notice =>
         {
             json.WriteString("text", notice.Sentence);
             WriteFinding(json, notice);
         });
-        Array(json, "nodes", status.Nodes, node =>
+        WriteObjects(json, "nodes", status.Nodes, node =>
         {
             json.WriteString("name", node.Name);
             json.WriteNumber("id", node.Number);
             json.WriteString("state", node.Condition.ToString().ToLowerInvariant());
         });
-        Array(json, "resources", ResourceRow.AllOf(status), row => WriteResource(json, row));
+        WriteObjects(json, "resources", ResourceRow.ListRows(status), row => WriteResource(json, row));
         if (status.Facts.Databases.Count > 0) WriteDatabases(json, status.Facts.Databases);
-        WriteTroubles(json, status);
+        WriteFailuresAndFencing(json, status);
         WriteWaits(json, status.Details.Waits);
         WriteSurvival(json, status.Survival);
         WriteLocations(json, "bans", status.Details.Bans);
@@ -74,7 +74,7 @@ internal static class StatusJson
     private static void WriteHealth(Utf8JsonWriter json, HealthVerdict verdict)
     {
         json.WriteString("health", verdict.Level.Word());
-        Array(json, "findings", verdict.Findings, finding =>
+        WriteObjects(json, "findings", verdict.Findings, finding =>
         {
             json.WriteString("level", finding.Level.Word());
             json.WriteString("text", finding.Text);
@@ -94,12 +94,12 @@ internal static class StatusJson
         json.WriteString("remedy", finding.Remedy);
     }
 
-    private static void WriteDatabases(Utf8JsonWriter json, IReadOnlyList<DatabaseSummary> all) =>
-        Array(json, "databases", all, database =>
+    private static void WriteDatabases(Utf8JsonWriter json, IReadOnlyList<DatabaseSummary> items) =>
+        WriteObjects(json, "databases", items, database =>
         {
             json.WriteString("id", database.Id);
             json.WriteString("replication", database.Replication);
-            Array(json, "copies", database.Copies, copy =>
+            WriteObjects(json, "copies", database.Copies, copy =>
             {
                 json.WriteString("node", copy.Node);
                 json.WriteString("role", copy.Role.Word());
@@ -128,45 +128,45 @@ internal static class StatusJson
             json.WriteEndObject();
         });
 
-    private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> all) =>
-        Array(json, "attributes", all, each =>
+    private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> items) =>
+        WriteObjects(json, "attributes", items, attribute =>
         {
-            json.WriteString("node", each.Name.Owner);
-            json.WriteString("name", each.Name.Name);
-            json.WriteString("value", each.Value);
-            json.WriteBoolean("untilBoot", each.Name.Scope == Groups.AttributeName.Transient);
+            json.WriteString("node", attribute.Name.Owner);
+            json.WriteString("name", attribute.Name.Name);
+            json.WriteString("value", attribute.Value);
+            json.WriteBoolean("untilBoot", attribute.Name.Scope == Groups.AttributeName.Transient);
         });
 
-    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationSummary> all) =>
-        Array(json, name, all, each =>
+    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationSummary> items) =>
+        WriteObjects(json, name, items, location =>
         {
-            json.WriteString("id", each.Id);
-            json.WriteString("resource", each.Resource);
-            json.WriteString("node", each.Node);
-            json.WriteNumber("score", each.Score);
-            if (each.IsPromotedOnly) json.WriteBoolean("promotedOnly", true);
-            WriteTime(json, "until", each.Until);
+            json.WriteString("id", location.Id);
+            json.WriteString("resource", location.Resource);
+            json.WriteString("node", location.Node);
+            json.WriteNumber("score", location.Score);
+            if (location.IsPromotedOnly) json.WriteBoolean("promotedOnly", true);
+            WriteTime(json, "until", location.Until);
         });
 
-    private static void WriteWaits(Utf8JsonWriter json, IReadOnlyList<WaitSummary> all) =>
-        Array(json, "waits", all, wait =>
+    private static void WriteWaits(Utf8JsonWriter json, IReadOnlyList<WaitSummary> items) =>
+        WriteObjects(json, "waits", items, wait =>
         {
             json.WriteString("subject", wait.Subject);
             json.WriteString("reason", wait.Reason);
-            Array(json, "remedies", wait.Remedies, remedy =>
+            WriteObjects(json, "remedies", wait.Remedies, remedy =>
             {
                 json.WriteString("condition", remedy.Condition);
                 json.WriteString("command", remedy.Command);
             });
         });
 
-    private static void WriteSurvival(Utf8JsonWriter json, IReadOnlyList<NodeSurvival> all) =>
-        Array(json, "survival", all, node =>
+    private static void WriteSurvival(Utf8JsonWriter json, IReadOnlyList<NodeSurvival> items) =>
+        WriteObjects(json, "survival", items, node =>
         {
             json.WriteString("node", node.Node);
             json.WriteString("verdict", node.Verdict.ToString().ToLowerInvariant());
             if (node.WhyUnknown != "") json.WriteString("reason", node.WhyUnknown);
-            Array(json, "outages", node.Outages, outage =>
+            WriteObjects(json, "outages", node.Outages, outage =>
             {
                 json.WriteString("cause", outage.CauseName);
                 json.WriteString("reason", outage.Reason);
@@ -177,10 +177,10 @@ internal static class StatusJson
             });
         });
 
-    private static void WriteStrings(Utf8JsonWriter json, string name, IEnumerable<string> all)
+    private static void WriteStrings(Utf8JsonWriter json, string name, IEnumerable<string> items)
     {
         json.WriteStartArray(name);
-        foreach (var each in all) json.WriteStringValue(each);
+        foreach (var each in items) json.WriteStringValue(each);
         json.WriteEndArray();
     }
 
@@ -196,16 +196,16 @@ internal static class StatusJson
         foreach (var (name, number, flag, text) in component.Values)
         {
             if (number is { } count) json.WriteNumber(name, count);
-            else if (flag is { } known) json.WriteBoolean(name, known);
+            else if (flag is { } isTrue) json.WriteBoolean(name, isTrue);
             else json.WriteString(name, text);
         }
 
         json.WriteEndObject();
     }
 
-    private static void WriteTroubles(Utf8JsonWriter json, ClusterStatus status)
+    private static void WriteFailuresAndFencing(Utf8JsonWriter json, ClusterStatus status)
     {
-        Array(json, "failures", ResourceRow.FailuresOf(status), failure =>
+        WriteObjects(json, "failures", ResourceRow.ListFailures(status), failure =>
         {
             json.WriteString("resource", failure.Resource.Id);
             json.WriteString("node", failure.Instance.Node);
@@ -213,7 +213,7 @@ internal static class StatusJson
             json.WriteNumber("count", failure.Instance.FailCount);
             WriteTime(json, "at", failure.Instance.FailedAt);
         });
-        Array(json, "fencing", status.Details.Fencing, action =>
+        WriteObjects(json, "fencing", status.Details.Fencing, action =>
         {
             json.WriteString("target", action.Target);
             json.WriteString("origin", action.Coordinator);
@@ -223,7 +223,7 @@ internal static class StatusJson
             if (action.Why != "") json.WriteString("reason", action.Why);
             WriteTime(json, "at", action.At / 1000); // At is in milliseconds.
         });
-        Array(json, "fenceDevices", status.Details.Devices, device =>
+        WriteObjects(json, "fenceDevices", status.Details.Devices, device =>
         {
             json.WriteString("id", device.Id);
             json.WriteString("agent", device.Agent);
@@ -234,13 +234,14 @@ internal static class StatusJson
     }
 
     /// <summary>Writes an array with one object for each item. The callback writes the object's properties.</summary>
-    private static void Array<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
+    private static void WriteObjects<T>(
+        Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> writeProperties)
     {
         json.WriteStartArray(name);
         foreach (var item in items)
         {
             json.WriteStartObject();
-            write(item);
+            writeProperties(item);
             json.WriteEndObject();
         }
 

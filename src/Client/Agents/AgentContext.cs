@@ -20,48 +20,49 @@ public sealed class AgentContext
     public CancellationToken TimedOut { get; }
 
     /// <summary>The id of the resource.</summary>
-    public string Resource { get; } = Find("OCF_RESOURCE_INSTANCE") ?? "";
+    public string Resource { get; } = GetVariable("OCF_RESOURCE_INSTANCE") ?? "";
 
     /// <summary>The fencing token of the instance; zero if this process of the node has not started it.</summary>
-    public ulong Token { get; } = NumberOf("OCF_TOKEN");
+    public ulong Token { get; } = GetNumber("OCF_TOKEN");
 
     /// <summary>How thorough a monitor is to be: 0 by default, and by convention 10 or 20 for deeper checks.</summary>
-    public int Depth { get; } = int.CreateSaturating(NumberOf("OCF_CHECK_LEVEL"));
+    public int Depth { get; } = int.CreateSaturating(GetNumber("OCF_CHECK_LEVEL"));
 
     /// <summary>
     /// The nodes with a running instance. Available with <c>notify: true</c>, except in a monitor action.
     /// </summary>
-    public IReadOnlyList<string> ActiveNodes { get; } = NodesOf("active");
+    public IReadOnlyList<string> ActiveNodes { get; } = GetNotifyNodes("active");
 
     /// <summary>The nodes among <see cref="ActiveNodes"/> whose instance is promoted.</summary>
-    public IReadOnlyList<string> PromotedNodes { get; } = NodesOf("promoted");
+    public IReadOnlyList<string> PromotedNodes { get; } = GetNotifyNodes("promoted");
 
     /// <summary>The version of the RA API that the manager follows; null if a person calls the agent.</summary>
     public Version? Standard { get; } =
-        Version.TryParse($"{Find("OCF_RA_VERSION_MAJOR")}.{Find("OCF_RA_VERSION_MINOR") ?? "0"}", out var version)
+        Version.TryParse(
+            $"{GetVariable("OCF_RA_VERSION_MAJOR")}.{GetVariable("OCF_RA_VERSION_MINOR") ?? "0"}", out var version)
             ? version
             : null;
 
     /// <summary>The value of a parameter, or its default.</summary>
     /// <exception cref="AgentException">The parameter is required, and not set.</exception>
-    public string this[ResourceParameter parameter] => Find($"OCF_RESKEY_{parameter.Name}") ?? parameter.Default
+    public string this[ResourceParameter parameter] => GetVariable($"OCF_RESKEY_{parameter.Name}") ?? parameter.Default
         ?? throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' is required");
 
     /// <summary>The change that the current <c>notify</c> action announces.</summary>
     internal static PeerChange Change =>
-        new(Meta("notify_type") == "pre", Meta("notify_operation"), NodesOf(Meta("notify_operation")));
+        new(GetMeta("notify_type") == "pre", GetMeta("notify_operation"), GetNotifyNodes(GetMeta("notify_operation")));
 
     /// <summary>Returns a meta attribute of the action, or an empty string if it is not set.</summary>
-    internal static string Meta(string name) => Find($"OCF_RESKEY_CRM_meta_{name}") ?? "";
+    internal static string GetMeta(string name) => GetVariable($"OCF_RESKEY_CRM_meta_{name}") ?? "";
 
     /// <summary>Returns a notification's list of nodes for a state or action, such as "active" or "start".</summary>
-    private static string[] NodesOf(string part) =>
-        Meta($"notify_{part}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] GetNotifyNodes(string stateOrAction) =>
+        GetMeta($"notify_{stateOrAction}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns an environment variable, or null if it is unset or empty.</summary>
-    private static string? Find(string name) =>
+    private static string? GetVariable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
-    private static ulong NumberOf(string name) =>
-        ulong.TryParse(Find(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static ulong GetNumber(string name) =>
+        ulong.TryParse(GetVariable(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

@@ -59,25 +59,26 @@ public abstract class ResourceAgent(string description, params ResourceParameter
 
     private async Task<int> RunAsync(string action, AgentContext context)
     {
-        var actions = Actions();
+        var actions = GetActionHandlers();
         string[] names = [.. actions.Keys, "monitor", "meta-data"];
         if (action == "meta-data")
         {
-            Console.WriteLine(AgentMetaData.Of(Name, description, parameters, names, Timeout));
+            Console.WriteLine(AgentMetaData.Build(Name, description, parameters, names, Timeout));
             return 0;
         }
 
-        if (context.Standard is { Major: not 1 } other)
-            throw new AgentException(AgentError.NotInstalled, $"the manager follows RA API {other}, and the agent 1.1");
+        if (context.Standard is { Major: not 1 } apiVersion)
+            throw new AgentException(
+                AgentError.NotInstalled, $"the manager follows RA API {apiVersion}, and the agent 1.1");
         // Any action other than monitor exits with 0 on success, which is the value of Running.
         var state = InstanceState.Running;
         if (action == "monitor") state = await MonitorAsync(context).ConfigureAwait(false);
-        else if (actions.TryGetValue(action, out var run)) await run(context).ConfigureAwait(false);
+        else if (actions.TryGetValue(action, out var handler)) await handler(context).ConfigureAwait(false);
         else throw new AgentException(AgentError.Unimplemented, $"the actions are {string.Join(", ", names)}");
-        if (this is IPromotableAgent roles && action != "validate-all")
+        if (this is IPromotableAgent promotable && action != "validate-all")
         {
-            var runs = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;
-            int? score = runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null;
+            var isRunning = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;
+            int? score = isRunning ? await promotable.ScoreAsync(context).ConfigureAwait(false) : null;
             ReportScore(score);
         }
 
@@ -85,32 +86,35 @@ public abstract class ResourceAgent(string description, params ResourceParameter
     }
 
     /// <summary>Returns the handler of each supported action, except <c>monitor</c> and <c>meta-data</c>.</summary>
-    internal virtual OrderedDictionary<string, Func<AgentContext, Task>> Actions()
+    internal virtual OrderedDictionary<string, Func<AgentContext, Task>> GetActionHandlers()
     {
         var actions = new OrderedDictionary<string, Func<AgentContext, Task>>
         {
-            ["start"] = StartOnceAsync,
+            ["start"] = StartIfStoppedAsync,
             ["stop"] = StopAsync,
             ["validate-all"] = ValidateAllAsync,
         };
         if (this is IReloadableAgent reloadable) actions["reload-agent"] = reloadable.ReloadAsync;
-        if (this is INotifiedAgent peer) actions["notify"] = context => peer.NotifyAsync(context, AgentContext.Change);
-        if (this is IMigratingAgent moves)
+        if (this is INotifiedAgent notified)
+            actions["notify"] = context => notified.NotifyAsync(context, AgentContext.Change);
+        if (this is IMigratingAgent migrating)
         {
-            actions["migrate_to"] = context => moves.MigrateToAsync(context, AgentContext.Meta("migrate_target"));
-            actions["migrate_from"] = context => moves.MigrateFromAsync(context, AgentContext.Meta("migrate_source"));
+            actions["migrate_to"] = context =>
+                migrating.MigrateToAsync(context, AgentContext.GetMeta("migrate_target"));
+            actions["migrate_from"] = context =>
+                migrating.MigrateFromAsync(context, AgentContext.GetMeta("migrate_source"));
         }
 
-        if (this is IPromotableAgent roles)
+        if (this is IPromotableAgent promotable)
         {
-            actions["promote"] = roles.PromoteAsync;
-            actions["demote"] = roles.DemoteAsync;
+            actions["promote"] = promotable.PromoteAsync;
+            actions["demote"] = promotable.DemoteAsync;
         }
 
         return actions;
     }
 
-    private async Task StartOnceAsync(AgentContext context)
+    private async Task StartIfStoppedAsync(AgentContext context)
     {
         await ValidateAllAsync(context).ConfigureAwait(false);
         if (await MonitorAsync(context).ConfigureAwait(false) == InstanceState.Stopped)

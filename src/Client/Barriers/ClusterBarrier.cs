@@ -45,14 +45,14 @@ public sealed class ClusterBarrier : IClusterBarrier
         var response = await WaitAsync(text, cancellation).ConfigureAwait(false);
         if (response.Outcome == BarrierOutcome.Withdrawn) cancellation.ThrowIfCancellationRequested();
         var nodes = string.Join(", ", response.Nodes);
-        var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
+        var timeoutMessage = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
         return response.Outcome switch
         {
             // The party that entered first is the serial one (see BarrierPass.IsSerial).
             BarrierOutcome.Released =>
                 new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
-            BarrierOutcome.Withdrawn => throw new TimeoutException(late),
-            BarrierOutcome.TimedOut => throw new BarrierBrokenException(late),
+            BarrierOutcome.Withdrawn => throw new TimeoutException(timeoutMessage),
+            BarrierOutcome.TimedOut => throw new BarrierBrokenException(timeoutMessage),
             _ => throw new BarrierBrokenException($"the barrier '{_name}' has lost a party on {nodes}"),
         };
     }
@@ -82,18 +82,19 @@ public sealed class ClusterBarrier : IClusterBarrier
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
         // Cancelling the first source starts a withdrawal. The second limits the wait for its confirmation.
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using var timeout = new CancellationTokenSource();
-        var orders = new List<Task>();
-        string? refusal = null;
+        using var withdrawal = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using var confirmationTimeout = new CancellationTokenSource();
+        var backgroundTasks = new List<Task>();
+        string? fenceRefusal = null;
         var enter = new EnterBarrier(ServiceSession.JoinCall, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
             var response = await _session
-                .AskAsync<BarrierTold>(enter, timeout.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
+                .CallAsync<BarrierTold>(enter, confirmationTimeout.Token, HandleFenceRequest, call =>
+                    backgroundTasks.Add(WithdrawWhenCancelledAsync(call)))
                 .ConfigureAwait(false);
-            if (refusal is null || response.Outcome == BarrierOutcome.Released) return response;
-            throw new BarrierBrokenException(refusal);
+            if (fenceRefusal is null || response.Outcome == BarrierOutcome.Released) return response;
+            throw new BarrierBrokenException(fenceRefusal);
         }
         catch (OperationCanceledException)
         {
@@ -103,41 +104,41 @@ public sealed class ClusterBarrier : IClusterBarrier
         }
         finally
         {
-            await timeout.CancelAsync().ConfigureAwait(false);
-            await ending.CancelAsync().ConfigureAwait(false);
+            await confirmationTimeout.CancelAsync().ConfigureAwait(false);
+            await withdrawal.CancelAsync().ConfigureAwait(false);
             // Ignore the results of fencing, because the barrier itself learns whether the nodes are off.
-            await Task.WhenAll(orders).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(backgroundTasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        async Task WithdrawAsync(ulong call)
+        async Task WithdrawWhenCancelledAsync(ulong call)
         {
-            await Task.Delay(Timeout.Infinite, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(Timeout.Infinite, withdrawal.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             // The deadline is already cancelled if the final response has arrived, so there is nothing to withdraw.
-            if (timeout.IsCancellationRequested) return;
-            timeout.CancelAfter(WithdrawalTimeout);
-            await _session.AskAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), timeout.Token)
+            if (confirmationTimeout.IsCancellationRequested) return;
+            confirmationTimeout.CancelAfter(WithdrawalTimeout);
+            await _session.CallAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), confirmationTimeout.Token)
                 .ConfigureAwait(false);
         }
 
         // Returns true if the response only asks for fencing, so that the final response is still to come.
-        bool GoesOn(BarrierTold response)
+        bool HandleFenceRequest(BarrierTold response)
         {
             var isFenceRequest = response.Outcome == BarrierOutcome.Fence;
-            if (isFenceRequest) orders.AddRange(response.Nodes.Select(FenceAsync));
+            if (isFenceRequest) backgroundTasks.AddRange(response.Nodes.Select(FenceAsync));
             return isFenceRequest;
         }
 
         async Task FenceAsync(string node)
         {
-            if (await RefusalToFenceAsync(node, ending.Token).ConfigureAwait(false) is not { } why) return;
-            refusal = why;
-            await ending.CancelAsync().ConfigureAwait(false);
+            if (await FenceLateNodeAsync(node, withdrawal.Token).ConfigureAwait(false) is not { } reason) return;
+            fenceRefusal = reason;
+            await withdrawal.CancelAsync().ConfigureAwait(false);
         }
     }
 
     /// <summary>Fences a late node.</summary>
     /// <returns>Why fencing was refused, or null if the node is off.</returns>
-    private async Task<string?> RefusalToFenceAsync(string node, CancellationToken cancellation)
+    private async Task<string?> FenceLateNodeAsync(string node, CancellationToken cancellation)
     {
         try
         {

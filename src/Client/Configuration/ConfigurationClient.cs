@@ -16,7 +16,7 @@ public sealed class ConfigurationClient : IConfigurationClient
     private static readonly TimeSpan ReconnectDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How much later than its timeout a node may answer.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan AnswerGrace = TimeSpan.FromSeconds(5);
 
     private readonly INodeLink _link;
 
@@ -24,7 +24,7 @@ public sealed class ConfigurationClient : IConfigurationClient
 
     /// <summary>Returns the cluster file that the node on this machine runs. This works without quorum.</summary>
     public Task<ConfigurationRevision> GetAsync(CancellationToken cancellation = default) =>
-        ReadAsync(new GetConfiguration(AtLeast: 0, ReadTimeout), cancellation);
+        ReadRevisionAsync(new GetConfiguration(AtLeast: 0, ReadTimeout), cancellation);
 
     /// <summary>
     /// Has the cluster validate a file and commit it. All nodes then apply it, whatever becomes of this client.
@@ -43,12 +43,13 @@ public sealed class ConfigurationClient : IConfigurationClient
     {
         options ??= new ChangeOptions();
         var request = new ChangeConfiguration(
-            PayloadOf(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
+            ToPayload(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
             $"{Environment.UserName}@{Environment.MachineName}", options.Command);
-        var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
-        if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
-        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : _link.WhyUnanswered;
-        throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {why}");
+        var answers =
+            await CollectAnswersAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
+        if (answers is [{ Outcome: not ChangeOutcome.Unknown } decision]) return decision;
+        var reason = answers is [{ Objections: [var first, ..] }] ? first.Why : _link.WhyUnanswered;
+        throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {reason}");
     }
 
     /// <summary>
@@ -61,16 +62,16 @@ public sealed class ConfigurationClient : IConfigurationClient
     public async Task<ConfigurationRevision> WaitForAsync(
         ulong revision, TimeSpan timeout, CancellationToken cancellation = default)
     {
-        var began = ClientEnvironment.Timestamp;
+        var startedAt = ClientEnvironment.Timestamp;
         while (true)
         {
-            var rest = timeout - ClientEnvironment.Since(began);
+            var remaining = timeout - ClientEnvironment.ElapsedSince(startedAt);
             try
             {
-                var request = new GetConfiguration(revision, rest > ReconnectDelay ? rest : ReconnectDelay);
-                return await ReadAsync(request, cancellation).ConfigureAwait(false);
+                var request = new GetConfiguration(revision, remaining > ReconnectDelay ? remaining : ReconnectDelay);
+                return await ReadRevisionAsync(request, cancellation).ConfigureAwait(false);
             }
-            catch (NodeUnavailableException) when (ClientEnvironment.Since(began) < timeout)
+            catch (NodeUnavailableException) when (ClientEnvironment.ElapsedSince(startedAt) < timeout)
             {
                 await ClientEnvironment.DelayAsync(ReconnectDelay, cancellation).ConfigureAwait(false);
             }
@@ -81,18 +82,19 @@ public sealed class ConfigurationClient : IConfigurationClient
     /// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
     public async Task<IReadOnlyList<PreviewStep>> PreviewAsync(
         ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation = default) =>
-        (await ForeseeAsync(file, dryRun, cancellation).ConfigureAwait(false)).Steps;
+        (await PreviewInFullAsync(file, dryRun, cancellation).ConfigureAwait(false)).Steps;
 
     /// <summary>Previews a change, and returns its consequences as well as its steps.</summary>
-    internal async Task<Previewed> ForeseeAsync(
+    internal async Task<Previewed> PreviewInFullAsync(
         ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation)
     {
-        var request = new PreviewChange(PayloadOf(file), dryRun.Reloadable);
+        var request = new PreviewChange(ToPayload(file), dryRun.Reloadable);
         var timeout = TimeSpan.FromMinutes(1);
         // The node plans from the reports that it gathered for its last status, so request a status first.
-        await AskAsync<StatusTold>(new GetStatus(IsDetailed: false, PreviewRequest.Timeout), timeout, cancellation)
+        await CollectAnswersAsync<StatusTold>(
+            new GetStatus(IsDetailed: false, PreviewRequest.Timeout), timeout, cancellation)
             .ConfigureAwait(false);
-        var answers = await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false);
+        var answers = await CollectAnswersAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false);
         return answers switch
         {
             [{ Outcome: OperatorOutcome.Done }, ..] parts =>
@@ -105,22 +107,24 @@ public sealed class ConfigurationClient : IConfigurationClient
     /// <summary>
     /// Runs a procedure. Repeats the request if the node restarts meanwhile, which the change itself may cause.
     /// </summary>
-    internal async Task<ChangeDecided> RunAsync(RunProcedure request, CancellationToken cancellation)
+    internal async Task<ChangeDecided> RunProcedureAsync(RunProcedure request, CancellationToken cancellation)
     {
-        var began = ClientEnvironment.Timestamp;
-        var rest = request.Timeout;
-        for (var isRetry = false; rest > TimeSpan.Zero; isRetry = true)
+        var startedAt = ClientEnvironment.Timestamp;
+        var remaining = request.Timeout;
+        for (var isRetry = false; remaining > TimeSpan.Zero; isRetry = true)
         {
             try
             {
-                var asked = request with { Timeout = rest, By = $"{Environment.UserName}@{Environment.MachineName}" };
-                var answers = await AskAsync<ChangeDecided>(asked, rest, cancellation).ConfigureAwait(false);
+                var attempt =
+                    request with { Timeout = remaining, By = $"{Environment.UserName}@{Environment.MachineName}" };
+                var answers =
+                    await CollectAnswersAsync<ChangeDecided>(attempt, remaining, cancellation).ConfigureAwait(false);
                 // On a retry, keep trying for as long as the cluster reports that it is unavailable.
-                if (answers is [var decided] && !(isRetry && decided.Outcome == ChangeOutcome.Unavailable))
+                if (answers is [var decision] && !(isRetry && decision.Outcome == ChangeOutcome.Unavailable))
                 {
                     // A refused retry does not show that the earlier attempt had no effect.
-                    var isInDoubt = isRetry && !request.IsDryRun && decided.Outcome == ChangeOutcome.Refused;
-                    return isInDoubt ? decided with { Outcome = ChangeOutcome.Unknown } : decided;
+                    var isInDoubt = isRetry && !request.IsDryRun && decision.Outcome == ChangeOutcome.Refused;
+                    return isInDoubt ? decision with { Outcome = ChangeOutcome.Unknown } : decision;
                 }
             }
             catch (NodeUnavailableException) when (isRetry)
@@ -129,7 +133,7 @@ public sealed class ConfigurationClient : IConfigurationClient
             }
 
             await ClientEnvironment.DelayAsync(ReconnectDelay, cancellation).ConfigureAwait(false);
-            rest = request.Timeout - ClientEnvironment.Since(began);
+            remaining = request.Timeout - ClientEnvironment.ElapsedSince(startedAt);
         }
 
         throw new OutcomeUnknownException($"the cluster may go on with it: {_link.WhyUnanswered}");
@@ -138,17 +142,19 @@ public sealed class ConfigurationClient : IConfigurationClient
     /// <summary>Sends a request that has exactly one answer.</summary>
     internal async Task<T> CallAsync<T>(ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
         where T : ClientAnswer =>
-        await AskAsync<T>(request, timeout, cancellation).ConfigureAwait(false) is [var answer]
+        await CollectAnswersAsync<T>(request, timeout, cancellation).ConfigureAwait(false) is [var answer]
             ? answer
             : throw new OutcomeUnknownException(_link.WhyUnanswered);
 
-    private static Payload PayloadOf(ReadOnlyMemory<byte> file) => file.Length <= ChangeConfiguration.MaxFile
+    private static Payload ToPayload(ReadOnlyMemory<byte> file) => file.Length <= ChangeConfiguration.MaxFile
         ? new Payload(file)
         : throw new RequestRefusedException($"a cluster file has at most {ChangeConfiguration.MaxFile >> 20} MiB");
 
-    private async Task<ConfigurationRevision> ReadAsync(GetConfiguration request, CancellationToken cancellation)
+    private async Task<ConfigurationRevision> ReadRevisionAsync(
+        GetConfiguration request, CancellationToken cancellation)
     {
-        var parts = await AskAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
+        var parts =
+            await CollectAnswersAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
         if (parts is not [var first, ..]) throw new NodeUnavailableException(_link.WhyUnanswered);
         return new ConfigurationRevision(first.Revision, [.. parts.SelectMany(each => each.Part.Bytes.ToArray())])
         {
@@ -158,17 +164,17 @@ public sealed class ConfigurationClient : IConfigurationClient
     }
 
     /// <summary>Sends a request. Returns all answers, or none if the node ends or hangs before the last one.</summary>
-    private async Task<IReadOnlyList<T>> AskAsync<T>(
+    private async Task<IReadOnlyList<T>> CollectAnswersAsync<T>(
         ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
         where T : ClientAnswer
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, ChangeState.MaxPatience);
-        using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(timeout + Grace);
+        using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
+        deadline.CancelAfter(timeout + AnswerGrace);
         try
         {
-            var responses = await _link.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false);
+            var responses = await _link.TryCallAsync<T>(request, deadline.Token, timeout).ConfigureAwait(false);
             return responses?.Parts ?? [];
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)

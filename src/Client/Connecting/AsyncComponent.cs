@@ -13,7 +13,7 @@ namespace Ocf.Client;
 public abstract class AsyncComponent : IComponent
 {
     // The component whose Step is running on this thread, or null.
-    [ThreadStatic] private static AsyncComponent? _stepping;
+    [ThreadStatic] private static AsyncComponent? _currentComponent;
 
     private Effects? _effects;
     private Task? _work;
@@ -26,7 +26,8 @@ public abstract class AsyncComponent : IComponent
     /// Sends messages, writes records and raises events. A message sent after a write waits until the write is durable.
     /// </summary>
     /// <exception cref="InvariantViolation">The caller runs outside a step of this component.</exception>
-    protected Effects Effects => _stepping == this && _effects is { } effects ? effects : throw Escaped();
+    protected Effects Effects =>
+        _currentComponent == this && _effects is { } effects ? effects : throw CreateForeignAwaitError();
 
     /// <inheritdoc/>
     public void Step(in Input input, Effects effects)
@@ -34,7 +35,7 @@ public abstract class AsyncComponent : IComponent
         // Clear the context: that of a test framework would resume the method later, on another thread.
         var context = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
-        _stepping = this;
+        _currentComponent = this;
         _effects = effects;
         Now = input.Now;
         try
@@ -43,14 +44,14 @@ public abstract class AsyncComponent : IComponent
         }
         finally
         {
-            _stepping = null;
+            _currentComponent = null;
             SynchronizationContext.SetSynchronizationContext(context);
         }
 
         if (_work is null) return;
         // Rethrow the exception of work that has failed. Unfinished work must be waiting in ReceiveAsync.
         if (_work.IsCompleted) _work.GetAwaiter().GetResult();
-        else if (_wait is null) throw Escaped();
+        else if (_wait is null) throw CreateForeignAwaitError();
     }
 
     /// <summary>The work of one incarnation of the node. A crash ends it at any await, and runs no finally.</summary>
@@ -75,7 +76,7 @@ public abstract class AsyncComponent : IComponent
         if (_wait is not null)
             throw new InvariantViolation($"{GetType().Name} waits twice at once: let one ReceiveAsync take both");
         _wait = new Wait(isWanted, new WaitOver(), new TaskCompletionSource<Input?>());
-        if (timeout is { } delay) effects.After(delay, _wait.Over);
+        if (timeout is { } delay) effects.After(delay, _wait.Timer);
         return _wait.Result.Task;
     }
 
@@ -92,7 +93,8 @@ public abstract class AsyncComponent : IComponent
         else if (input.Event is WaitOver)
         {
             // Ignore the timer of a wait that has already ended.
-            if (_wait is { } expired && ReferenceEquals(input.Event, expired.Over)) CompleteWait(expired, result: null);
+            if (_wait is { } expired && ReferenceEquals(input.Event, expired.Timer))
+                CompleteWait(expired, result: null);
         }
         else if (_wait is { } wait && wait.IsWanted(input))
         {
@@ -111,11 +113,11 @@ public abstract class AsyncComponent : IComponent
         wait.Result.SetResult(result);
     }
 
-    private InvariantViolation Escaped() => new(
+    private InvariantViolation CreateForeignAwaitError() => new(
         $"{GetType().Name} awaits a task that its node does not drive, such as Task.Delay, Task.Run or I/O: await only "
         + "ReceiveAsync and DelayAsync");
 
-    private sealed record Wait(Func<Input, bool> IsWanted, WaitOver Over, TaskCompletionSource<Input?> Result);
+    private sealed record Wait(Func<Input, bool> IsWanted, WaitOver Timer, TaskCompletionSource<Input?> Result);
 
     private sealed record WaitOver : Alarm;
 }

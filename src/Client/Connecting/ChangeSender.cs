@@ -6,7 +6,7 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>Makes the request of one attempt, which the node is to answer within the timeout.</summary>
-internal delegate ClientRequest ChangeRequest(SessionSequence? session, TimeSpan timeout);
+internal delegate ClientRequest ChangeRequestFactory(SessionSequence? session, TimeSpan timeout);
 
 /// <summary>
 /// Which table of client sessions recognises the retry of a change, so that the change is applied only once.
@@ -34,43 +34,46 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
     /// </summary>
     public const double NodeShare = 0.9;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly ConcurrentStack<SessionSequence> _idle = new();
+    private readonly ConcurrentStack<SessionSequence> _idleSessions = new();
     private readonly IdleConnections _connections = new(link.Time);
 
     /// <summary>Sends a change, and retries it until there is a result or the timeout expires.</summary>
     /// <exception cref="NodeUnavailableException">No node answers, and no attempt can have taken effect.</exception>
-    public async Task<StateResult> SendAsync(ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
+    public async Task<StateResult> SendAsync(
+        ChangeRequestFactory createRequest, TimeSpan timeout, CancellationToken cancellation)
     {
-        var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
-        var began = ClientEnvironment.Timestamp;
-        using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(timeout);
-        var usable = timeout * NodeShare;
-        NodeUnavailableException? missing = null;
+        var retry = new ChangeRetry(_idleSessions.TryPop(out var idleSession) ? idleSession : null);
+        var startedAt = ClientEnvironment.Timestamp;
+        using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
+        deadline.CancelAfter(timeout);
+        var nodeTimeout = timeout * NodeShare;
+        NodeUnavailableException? unavailable = null;
         try
         {
-            for (var rest = usable; rest > TimeSpan.Zero; rest = usable - ClientEnvironment.Since(began))
+            for (var remaining = nodeTimeout; remaining > TimeSpan.Zero; remaining =
+                nodeTimeout - ClientEnvironment.ElapsedSince(startedAt))
             {
                 try
                 {
-                    missing = null;
-                    var result = await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false);
+                    unavailable = null;
+                    var result =
+                        await AttemptAsync(retry, createRequest, remaining, deadline.Token).ConfigureAwait(false);
                     if (result is { } final)
                     {
-                        if (retry.Idle is { } free) _idle.Push(free);
+                        if (retry.Idle is { } freedSession) _idleSessions.Push(freedSession);
                         return final;
                     }
                 }
                 catch (NodeUnavailableException fault)
                 {
-                    missing = fault;
+                    unavailable = fault;
                     // If nothing can have taken effect, wait for a missing node no longer than a query would.
-                    if (!retry.IsInDoubt && ClientEnvironment.Since(began) >= link.Node.QueryLimit) break;
+                    if (!retry.IsInDoubt && ClientEnvironment.ElapsedSince(startedAt) >= link.Node.QueryLimit) break;
                 }
 
-                await ClientEnvironment.DelayAsync(Pause, limit.Token).ConfigureAwait(false);
+                await ClientEnvironment.DelayAsync(RetryDelay, deadline.Token).ConfigureAwait(false);
             }
         }
         catch (RequestRefusedException refused) when (retry.IsInDoubt)
@@ -82,51 +85,51 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
             cancellation.ThrowIfCancellationRequested();
         }
 
-        if (missing is not null && !retry.IsInDoubt) throw missing;
+        if (unavailable is not null && !retry.IsInDoubt) throw unavailable;
         return retry.AtTimeout;
     }
 
     /// <summary>Makes one attempt on a pooled or new connection. Returns null if the change must be retried.</summary>
     private async Task<StateResult?> AttemptAsync(
-        ChangeRetry retry, ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
+        ChangeRetry retry, ChangeRequestFactory createRequest, TimeSpan timeout, CancellationToken cancellation)
     {
         // Reuse an idle connection only with a session: the node may close it at any moment, and only a session makes
         // the retry safe.
-        var connection = (retry.NeedsSession ? null : _connections.Take())
+        var connection = (retry.NeedsSession ? null : _connections.Rent())
             ?? await link.ConnectAsync(cancellation).ConfigureAwait(false);
         try
         {
-            return await ExchangeAsync(connection, retry, request, timeout, cancellation).ConfigureAwait(false);
+            return await ExchangeAsync(connection, retry, createRequest, timeout, cancellation).ConfigureAwait(false);
         }
         finally
         {
             // Pool the connection only if its session is idle, which means that no call is open, and has been used more
             // than once, because many clients make only one change.
             var isWorthPooling = retry.Idle is { Sequence: > 1 };
-            if (!isWorthPooling || !_connections.TryKeep(connection)) connection.Dispose();
+            if (!isWorthPooling || !_connections.TryReturn(connection)) connection.Dispose();
         }
     }
 
     /// <summary>Opens a session if the change needs one, then sends the change and reads its answer.</summary>
     private async Task<StateResult?> ExchangeAsync(
-        Connection connection, ChangeRetry retry, ChangeRequest request, TimeSpan timeout,
+        Connection connection, ChangeRetry retry, ChangeRequestFactory createRequest, TimeSpan timeout,
         CancellationToken cancellation)
     {
         if (retry.NeedsSession && scope != SessionScope.None)
         {
             var open = new OpenClientSession(IsLocal: scope == SessionScope.Node);
-            await connection.AskAsync(open, cancellation).ConfigureAwait(false);
+            await connection.SendAsync(open, cancellation).ConfigureAwait(false);
             var response = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
             if (response is null or { Status: ClientStatus.Lost }) return null;
             // A node of an earlier release finds the request invalid, and gets the change without a session.
             if (response.Status != ClientStatus.Invalid
-                && Connection.Accept(response)?.Answer is ClientSessionOpened opened)
-                retry.OnOpened(opened, ClientEnvironment.NewNumber());
+                && Connection.EnsureAccepted(response)?.Answer is ClientSessionOpened opened)
+                retry.OnOpened(opened, ClientEnvironment.NewRandomNumber());
         }
 
         try
         {
-            await connection.AskAsync(request(retry.Session, timeout), cancellation).ConfigureAwait(false);
+            await connection.SendAsync(createRequest(retry.Session, timeout), cancellation).ConfigureAwait(false);
             var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
             if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
             return retry.OnAttempt((answer as StateChanged)?.Result);

@@ -10,7 +10,7 @@ internal static class ClientEnvironment
 {
     private static TimeProvider? _simulatedTime;
     private static Func<Random>? _simulatedRandom;
-    private static Action<Exception>? _simulatedFailure;
+    private static Action<Exception>? _reportSimulatedFailure;
 
     public static TimeProvider Time => _simulatedTime ?? TimeProvider.System;
 
@@ -27,15 +27,15 @@ internal static class ClientEnvironment
     /// <summary>Switches this process to the simulator's time and randomness.</summary>
     /// <param name="time">The clock of whichever application runs at the moment.</param>
     /// <param name="random">Gives the generator of that application.</param>
-    /// <param name="fail">Gets an exception of that application which nothing else would notice.</param>
-    public static void Simulate(TimeProvider time, Func<Random> random, Action<Exception> fail)
+    /// <param name="reportFailure">Gets an exception of that application which nothing else would notice.</param>
+    public static void Simulate(TimeProvider time, Func<Random> random, Action<Exception> reportFailure)
     {
-        _simulatedFailure = fail;
+        _reportSimulatedFailure = reportFailure;
         _simulatedTime = time;
         _simulatedRandom = random;
     }
 
-    public static TimeSpan Since(long timestamp) => Time.GetElapsedTime(timestamp);
+    public static TimeSpan ElapsedSince(long timestamp) => Time.GetElapsedTime(timestamp);
 
     public static Task DelayAsync(TimeSpan delay, CancellationToken cancellation = default) =>
         Task.Delay(delay, Time, cancellation);
@@ -51,18 +51,19 @@ internal static class ClientEnvironment
     /// <param name="cancelling">The task that <c>CancelAsync</c> returned. This method returns the same task.</param>
     public static Task WatchCallbacks(Task cancelling)
     {
-        if (_simulatedFailure is { } fail) _ = ReportAsync(cancelling, fail);
+        if (_reportSimulatedFailure is { } reportFailure) _ = ReportAsync(cancelling, reportFailure);
         return cancelling;
     }
 
-    public static ulong NewNumber() => _simulatedRandom is { } random
+    public static ulong NewRandomNumber() => _simulatedRandom is { } random
         ? (ulong)random().NextInt64()
         : BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
     /// <summary>32 hexadecimal digits that no other client chooses.</summary>
-    public static string NewName() => IsSimulated ? $"{NewNumber():x16}{NewNumber():x16}" : $"{Guid.NewGuid():N}";
+    public static string NewUniqueName() =>
+        IsSimulated ? $"{NewRandomNumber():x16}{NewRandomNumber():x16}" : $"{Guid.NewGuid():N}";
 
-    private static async Task ReportAsync(Task cancelling, Action<Exception> fail)
+    private static async Task ReportAsync(Task cancelling, Action<Exception> reportFailure)
     {
         try
         {
@@ -70,7 +71,7 @@ internal static class ClientEnvironment
         }
         catch (AggregateException faults)
         {
-            fail(faults.GetBaseException());
+            reportFailure(faults.GetBaseException());
         }
     }
 

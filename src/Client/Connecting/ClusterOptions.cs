@@ -5,7 +5,7 @@ namespace Ocf.Client;
 /// <summary>Where a <see cref="Cluster"/> finds its node, and how long it waits for it.</summary>
 public sealed record ClusterOptions
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(10);
 
     private readonly TimeSpan? _requestTimeout;
 
@@ -19,14 +19,14 @@ public sealed record ClusterOptions
     public TimeSpan RequestTimeout
     {
         get => _requestTimeout ?? TimeSpan.FromSeconds(30);
-        init => _requestTimeout = Checked(value, Shortest);
+        init => _requestTimeout = Validate(value, MinTimeout);
     }
 
     /// <summary>
     /// A node that is frozen for this long counts as dead: locks, leads and memberships are lost, and their calls end.
     /// From 10 ms to an hour, or infinite. Null means <see cref="RequestTimeout"/>, but at least 3 s.
     /// </summary>
-    public TimeSpan? SessionTimeout { get; init => field = CheckedIfFinite(value, Shortest); }
+    public TimeSpan? SessionTimeout { get; init => field = ValidateIfFinite(value, MinTimeout); }
 
     /// <summary>
     /// How long calls that survive a restart of the node wait for it. From zero to an hour, or infinite. Null means
@@ -37,22 +37,22 @@ public sealed record ClusterOptions
     /// <see cref="RequestTimeout"/> is not set either, or if the node is known to exist because it has answered or is
     /// installed here.
     /// </remarks>
-    public TimeSpan? ConnectTimeout { get; init => field = CheckedIfFinite(value, TimeSpan.Zero); }
+    public TimeSpan? ConnectTimeout { get; init => field = ValidateIfFinite(value, TimeSpan.Zero); }
 
     /// <summary>The timeout of a command such as standby. From 10 ms to an hour; a minute by default.</summary>
-    public TimeSpan CommandTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromMinutes(1);
+    public TimeSpan CommandTimeout { get; init => field = Validate(value, MinTimeout); } = TimeSpan.FromMinutes(1);
 
     /// <summary>The timeout of a request to fence. From 10 ms to an hour; two minutes by default.</summary>
-    public TimeSpan FenceTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromMinutes(2);
+    public TimeSpan FenceTimeout { get; init => field = Validate(value, MinTimeout); } = TimeSpan.FromMinutes(2);
 
     internal bool HasRequestTimeout => _requestTimeout is not null;
 
-    private static TimeSpan? CheckedIfFinite(TimeSpan? value, TimeSpan least, [CallerMemberName] string name = "") =>
-        value is { } time && time != Timeout.InfiniteTimeSpan ? Checked(time, least, name) : value;
+    private static TimeSpan? ValidateIfFinite(TimeSpan? value, TimeSpan minimum, [CallerMemberName] string name = "") =>
+        value is { } time && time != Timeout.InfiniteTimeSpan ? Validate(time, minimum, name) : value;
 
-    private static TimeSpan Checked(TimeSpan value, TimeSpan least, [CallerMemberName] string name = "") =>
-        value >= least && value <= TimeSpan.FromHours(1)
+    private static TimeSpan Validate(TimeSpan value, TimeSpan minimum, [CallerMemberName] string name = "") =>
+        value >= minimum && value <= TimeSpan.FromHours(1)
             ? value
             : throw new ArgumentOutOfRangeException(
-                name, value, $"must be from {least.TotalMilliseconds} ms to an hour");
+                name, value, $"must be from {minimum.TotalMilliseconds} ms to an hour");
 }

@@ -15,11 +15,11 @@ internal sealed class Connection : IDisposable
     private readonly ITransport _transport;
     private readonly Codec _codec;
     private readonly string _path;
-    private FreezeWatch? _watch;
+    private FreezeWatch? _freezeWatch;
     private volatile bool _isFrozen;
 
     // Bytes that have been received but not yet parsed. Only one reader at a time may use them.
-    private byte[] _bytes = new byte[512];
+    private byte[] _buffer = new byte[512];
     private int _begin;
     private int _end;
 
@@ -34,10 +34,10 @@ internal sealed class Connection : IDisposable
     public bool IsFrozen => _isFrozen;
 
     /// <summary>The message for a call that has got no answer.</summary>
-    public string WhyUnanswered => _isFrozen ? WhyFrozen(_path) : $"{_path}: the node ended before it answered";
+    public string WhyUnanswered => _isFrozen ? DescribeFreeze(_path) : $"{_path}: the node ended before it answered";
 
     /// <summary>Whether a read blocks the calling thread while it waits, so that it needs no thread pool.</summary>
-    public bool ReadsInPlace { get; set; }
+    public bool BlocksOnRead { get; set; }
 
     /// <summary>Lets a requesting thread take over the pending read. Null before <see cref="LendReader"/>.</summary>
     public ReaderLoan? Reader { get; private set; }
@@ -52,7 +52,7 @@ internal sealed class Connection : IDisposable
         {
             var bytesAfterHeader = _end - _begin - ClientFrames.HeaderLength;
             // The length is null if the frame is longer than the bytes that have arrived.
-            return bytesAfterHeader >= 0 && ClientFrames.LengthOf(_bytes.AsSpan(_begin), bytesAfterHeader) is not null;
+            return bytesAfterHeader >= 0 && ClientFrames.LengthOf(_buffer.AsSpan(_begin), bytesAfterHeader) is not null;
         }
     }
 
@@ -67,35 +67,37 @@ internal sealed class Connection : IDisposable
 
     /// <exception cref="NodeUnavailableException">No node accepts this client's connection there.</exception>
     public static Task<Connection> OpenAsync(
-        string path, CancellationToken cancellation, Codec? codec = null, UnixDomainSocketEndPoint? from = null) =>
-        OpenAsync((to, stop) => SocketTransport.ConnectAsync(to, from, stop), path, cancellation, codec);
+        string path, CancellationToken cancellation, Codec? codec = null,
+        UnixDomainSocketEndPoint? localEndPoint = null) =>
+        OpenAsync((to, stop) => SocketTransport.ConnectAsync(to, localEndPoint, stop), path, cancellation, codec);
 
     /// <exception cref="NodeUnavailableException">No node accepts this client's connection there.</exception>
     public static async Task<Connection> OpenAsync(
         Dialer dial, string path, CancellationToken cancellation, Codec? codec = null) =>
         new(await dial(path, cancellation).ConfigureAwait(false), path, codec ?? Composition.Codec);
 
-    public static string WhyFrozen(string path) =>
+    public static string DescribeFreeze(string path) =>
         $"{path}: the node has not answered in time; check whether its process is stopped or overloaded";
 
     /// <summary>
     /// Breaks the connection if the node is frozen for the given time, so that reads and writes see it as dead.
     /// </summary>
-    public void EndWhenFrozen(NodeProbe probe, TimeSpan timeout) => _watch = new(probe, _path, timeout, OnFrozen);
+    public void BreakWhenFrozen(NodeProbe probe, TimeSpan timeout) =>
+        _freezeWatch = new(probe, _path, timeout, OnFrozen);
 
     /// <summary>
     /// Allows a requesting thread to take over the pending read. Must be called before the first read.
     /// </summary>
     public void LendReader() => Reader = new ReaderLoan(_transport);
 
-    /// <inheritdoc cref="ITransport.MakeRoom"/>
-    public void MakeRoom(int bytes) => _transport.MakeRoom(bytes);
+    /// <inheritdoc cref="ITransport.SetSendBufferSize"/>
+    public void SetSendBufferSize(int bytes) => _transport.SetSendBufferSize(bytes);
 
     /// <summary>Sends a request. If the connection has ended, the next read reports that.</summary>
     /// <param name="request">The request, or null to cancel the call, so that it gets no more answers.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <param name="call">The call's number, which is unique among the open calls.</param>
-    public async Task AskAsync(ClientRequest? request, CancellationToken cancellation, ulong call = 1)
+    public async Task SendAsync(ClientRequest? request, CancellationToken cancellation, ulong call = 1)
     {
         try
         {
@@ -109,7 +111,7 @@ internal sealed class Connection : IDisposable
     }
 
     /// <summary>Sends a request that is encoded already, from several buffers in one system call.</summary>
-    public async Task AskAsync(IList<ArraySegment<byte>> frame)
+    public async Task SendAsync(IList<ArraySegment<byte>> frame)
     {
         try
         {
@@ -124,11 +126,11 @@ internal sealed class Connection : IDisposable
     /// <summary>The next answer; null if the connection has ended, or is about to.</summary>
     /// <exception cref="RequestRefusedException">The node refused the request.</exception>
     public async Task<ClientTold?> ReadAsync(CancellationToken cancellation) =>
-        Accept(await ReadAnyAsync(cancellation).ConfigureAwait(false));
+        EnsureAccepted(await ReadAnyAsync(cancellation).ConfigureAwait(false));
 
     /// <summary>Returns the answer if it reports success, or null if the call was lost.</summary>
     /// <exception cref="RequestRefusedException">The node refused the request.</exception>
-    public static ClientTold? Accept(ClientTold? response) => response switch
+    public static ClientTold? EnsureAccepted(ClientTold? response) => response switch
     {
         null or { Status: ClientStatus.Lost } => null,
         { Status: ClientStatus.Answered } => response,
@@ -145,12 +147,12 @@ internal sealed class Connection : IDisposable
             if (ClientFrames.LengthOf(header.Span, ClientFrames.MaxTold) is not { } length) return null;
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
             LastLength = length;
-            _watch?.OnAnswer();
+            _freezeWatch?.OnAnswer();
             return ClientFrames.TryDecode<ClientTold>(frame.Span, _codec, out var response) ? response : null;
         }
         catch (IOException)
         {
-            _watch?.Dispose();
+            _freezeWatch?.Dispose();
             return null;
         }
     }
@@ -162,7 +164,7 @@ internal sealed class Connection : IDisposable
     /// <exception cref="OutcomeUnknownException">The node does not answer a request of protocol level 3.</exception>
     public async Task EnsureSafeRetryAsync(CancellationToken cancellation)
     {
-        await AskAsync(new OpenClientSession(IsLocal: false), cancellation).ConfigureAwait(false);
+        await SendAsync(new OpenClientSession(IsLocal: false), cancellation).ConfigureAwait(false);
         if (await ReadAnyAsync(cancellation).ConfigureAwait(false) is not { Answer: ClientSessionOpened })
             throw new OutcomeUnknownException($"{_path}: the node has not answered, and might repeat the request");
     }
@@ -172,7 +174,7 @@ internal sealed class Connection : IDisposable
 
     public void Dispose()
     {
-        _watch?.Dispose();
+        _freezeWatch?.Dispose();
         _transport.Dispose();
     }
 
@@ -183,7 +185,7 @@ internal sealed class Connection : IDisposable
         {
             Break();
         }
-        catch (Exception end) when (end is ObjectDisposedException or SocketException)
+        catch (Exception exception) when (exception is ObjectDisposedException or SocketException)
         {
             // The connection has already ended.
         }
@@ -199,24 +201,24 @@ internal sealed class Connection : IDisposable
         while (_end - _begin < length)
         {
             // If the last read filled the buffer, more data may already be waiting.
-            var mayHaveMore = _end == _bytes.Length;
+            var mayHaveMore = _end == _buffer.Length;
 
             // Move the unread bytes to the front, into a larger buffer if necessary.
             var unread = _end - _begin;
-            var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
-            _bytes.AsSpan(_begin, unread).CopyTo(target);
-            _bytes = target;
+            var target = length <= _buffer.Length ? _buffer : new byte[2 * length];
+            _buffer.AsSpan(_begin, unread).CopyTo(target);
+            _buffer = target;
             _begin = 0;
             _end = unread;
 
-            while (ReadsInPlace && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
+            while (BlocksOnRead && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
             // Wait through the loan, so that a requesting thread can take over, unless data is known to be there.
             if (Reader is not null && !(mayHaveMore && _transport.Poll(0)))
                 await Reader.WhenReadableAsync().WaitAsync(cancellation).ConfigureAwait(false);
-            _end += await _transport.ReadAsync(_bytes.AsMemory(_end), cancellation).ConfigureAwait(false);
+            _end += await _transport.ReadAsync(_buffer.AsMemory(_end), cancellation).ConfigureAwait(false);
         }
 
         _begin += length;
-        return _bytes.AsMemory(_begin - length, length);
+        return _buffer.AsMemory(_begin - length, length);
     }
 }

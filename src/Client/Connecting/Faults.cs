@@ -40,13 +40,15 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 }
 
 /// <summary>Helpers for members that were added to a type after it was released.</summary>
-internal static class LaterMember
+internal static class ApiCompatibility
 {
     /// <summary>The justification for suppressing the analyzer's warning about an added overload.</summary>
-    public const string Overload = "By its lower priority, calls of the released overloads keep their meaning.";
+    public const string OverloadJustification =
+        "By its lower priority, calls of the released overloads keep their meaning.";
 
     /// <summary>The exception that a default interface method throws for an implementation that predates it.</summary>
-    public static NotSupportedException MissingIn(object implementation, [CallerMemberName] string member = "") =>
+    public static NotSupportedException NotImplementedBy(
+        object implementation, [CallerMemberName] string member = "") =>
         new($"{implementation.GetType().Name} does not implement this form of {member}");
 }
 

@@ -13,11 +13,11 @@ internal interface INodeLink
     TimeProvider Time { get; }
 
     /// <summary>The message for a call whose connection has ended.</summary>
-    string WhyUnanswered => this.AtNode("the node ended before it answered, or is frozen");
+    string WhyUnanswered => this.WithSocketPath("the node ended before it answered, or is frozen");
 }
 
 /// <summary>Helpers for connecting through an <c>INodeLink</c>.</summary>
-internal static class NodeLinks
+internal static class NodeLinkExtensions
 {
     public static Task<Connection> ConnectAsync(this INodeLink link, CancellationToken cancellation) =>
         link.Node.OpenAsync(cancellation);
@@ -42,5 +42,5 @@ internal static class NodeLinks
     /// <summary>
     /// Prefixes a message with the socket's path, because a wrong path is more common than a faulty node.
     /// </summary>
-    public static string AtNode(this INodeLink link, string message) => $"{link.Node.Path}: {message}";
+    public static string WithSocketPath(this INodeLink link, string message) => $"{link.Node.Path}: {message}";
 }

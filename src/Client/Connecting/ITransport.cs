@@ -25,7 +25,7 @@ internal interface ITransport : IDisposable
     /// <summary>
     /// Sets the size of the kernel's send buffer, so that the node does not have to wait for the rest of the requests.
     /// </summary>
-    void MakeRoom(int bytes);
+    void SetSendBufferSize(int bytes);
 
     /// <summary>
     /// Blocks until data or the end of the stream can be read. Returns false after the timeout, which may be infinite.

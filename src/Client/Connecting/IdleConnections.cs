@@ -18,7 +18,7 @@ internal sealed class IdleConnections(TimeProvider time)
     /// Removes and returns a pooled connection, or null. Skips those that the node has closed, because a change sent on
     /// one would have an unknown outcome.
     /// </summary>
-    public Connection? Take()
+    public Connection? Rent()
     {
         while (Pop() is { } connection)
         {
@@ -30,7 +30,7 @@ internal sealed class IdleConnections(TimeProvider time)
     }
 
     /// <summary>Adds a connection to the pool. Returns false if the pool is full; the caller must close it.</summary>
-    public bool TryKeep(Connection connection)
+    public bool TryReturn(Connection connection)
     {
         lock (_idle)
         {

@@ -5,16 +5,16 @@ namespace Ocf.Client;
 /// <summary>Opens the connections of a <see cref="Cluster"/>, applying the timeouts in its options.</summary>
 internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer dial)
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan ShortestDefaultSession = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MinRetryDelay = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinDefaultSessionTimeout = TimeSpan.FromSeconds(3);
 
     private readonly NodeProbe _probe = new(dial);
     private readonly TimeSpan _sessionTimeout =
-        options.SessionTimeout ?? Max(options.RequestTimeout, ShortestDefaultSession);
+        options.SessionTimeout ?? Max(options.RequestTimeout, MinDefaultSessionTimeout);
 
-    /// <inheritdoc cref="NodeProbe.Answers"/>
-    public long Answers => _probe.Answers;
+    /// <inheritdoc cref="NodeProbe.AnswerCount"/>
+    public long AnswerCount => _probe.AnswerCount;
 
     /// <summary>The socket that was tried last, for messages.</summary>
     public string Path { get; private set; } = ClientFrames.SocketFolder;
@@ -34,24 +34,24 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     /// may start before its node. See <see cref="ClusterOptions.ConnectTimeout"/>.
     /// </summary>
     public TimeSpan WaitLimit =>
-        options.ConnectTimeout is null && (IsKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
+        options.ConnectTimeout is null && (IsNodeKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
 
     /// <summary>
     /// Whether a node is known to run here or to be installed here, so that the socket path is not simply wrong.
     /// </summary>
-    public bool IsKnown => Answers > 0 || (options.Socket is null && NodeSocket.IsOfInstalledNode);
+    public bool IsNodeKnown => AnswerCount > 0 || (options.Socket is null && NodeSocket.BelongsToInstalledNode);
 
     /// <summary>Returns the next delay of an exponential backoff.</summary>
-    public static TimeSpan Longer(TimeSpan pause) => Min(Max(pause * 2, FirstPause), LongestPause);
+    public static TimeSpan NextRetryDelay(TimeSpan delay) => Min(Max(delay * 2, MinRetryDelay), MaxRetryDelay);
 
     /// <summary>
     /// Returns how long a call waits for a missing node, given how long it is willing to wait for other clients.
     /// </summary>
-    public TimeSpan LimitOfTry(TimeSpan wait)
+    public TimeSpan GetConnectLimit(TimeSpan wait)
     {
         if (options.ConnectTimeout is not null) return QueryLimit;
         // A known node is expected to come back. Otherwise the socket's path may be wrong, so fail sooner.
-        return IsKnown ? Max(wait, QueryLimit) : Min(wait, QueryLimit);
+        return IsNodeKnown ? Max(wait, QueryLimit) : Min(wait, QueryLimit);
     }
 
     /// <summary>Opens a connection for a query or command.</summary>
@@ -63,14 +63,14 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     /// reason.
     /// </summary>
     public Task<Connection> OpenAsync(TimeSpan timeout, CancellationToken cancellation) =>
-        ConnectAsync(Min(options.RequestTimeout, Max(timeout, ShortestDefaultSession)), cancellation);
+        ConnectAsync(Min(options.RequestTimeout, Max(timeout, MinDefaultSessionTimeout)), cancellation);
 
     /// <summary>Opens a long-lived connection. A frozen node counts as missing until it answers a probe.</summary>
     public Task<Connection> OpenSessionAsync(CancellationToken cancellation)
     {
         if (!_probe.IsFrozen) return ConnectAsync(_sessionTimeout, cancellation);
-        _probe.Begin(Path, _sessionTimeout);
-        return Task.FromException<Connection>(new NodeUnavailableException(Connection.WhyFrozen(Path)));
+        _probe.StartProbe(Path, _sessionTimeout);
+        return Task.FromException<Connection>(new NodeUnavailableException(Connection.DescribeFreeze(Path)));
     }
 
     /// <summary>Repeats an attempt while no node answers, and throws its last error at the limit.</summary>
@@ -78,36 +78,37 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
         Func<CancellationToken, Task<T>> attempt, TimeSpan limit, CancellationToken cancellation)
     {
         // The node may have resumed, so allow time for a probe to show that.
-        if (_probe.IsFrozen) limit = Max(limit, Min(options.RequestTimeout, LongestPause));
-        var began = ClientEnvironment.Timestamp;
-        for (var pause = FirstPause; ; pause = Longer(pause))
+        if (_probe.IsFrozen) limit = Max(limit, Min(options.RequestTimeout, MaxRetryDelay));
+        var startedAt = ClientEnvironment.Timestamp;
+        for (var delay = MinRetryDelay; ; delay = NextRetryDelay(delay))
         {
             try
             {
                 return await attempt(cancellation).ConfigureAwait(false);
             }
-            catch (NodeUnavailableException) when (limit - ClientEnvironment.Since(began) is { Ticks: > 0 } rest)
+            catch (NodeUnavailableException)
+                when (limit - ClientEnvironment.ElapsedSince(startedAt) is { Ticks: > 0 } remaining)
             {
-                await ClientEnvironment.DelayAsync(Min(pause, Max(rest, FirstPause)), cancellation)
+                await ClientEnvironment.DelayAsync(Min(delay, Max(remaining, MinRetryDelay)), cancellation)
                     .ConfigureAwait(false);
             }
         }
     }
 
-    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
+    private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
 
-    private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
+    private static TimeSpan Max(TimeSpan left, TimeSpan right) => left > right ? left : right;
 
     private async Task<Connection> ConnectAsync(TimeSpan timeout, CancellationToken cancellation)
     {
         var path = options.Socket ?? NodeSocket.Find();
         Path = path;
-        using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(timeout);
+        using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
+        deadline.CancelAfter(timeout);
         try
         {
-            var connection = await Connection.OpenAsync(dial, path, limit.Token, codec).ConfigureAwait(false);
-            connection.EndWhenFrozen(_probe, timeout);
+            var connection = await Connection.OpenAsync(dial, path, deadline.Token, codec).ConfigureAwait(false);
+            connection.BreakWhenFrozen(_probe, timeout);
             return connection;
         }
         catch (OperationCanceledException)
@@ -115,7 +116,7 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
             cancellation.ThrowIfCancellationRequested();
             // The node's backlog of unaccepted connections stayed full.
             _probe.OnFrozen();
-            throw new NodeUnavailableException(Connection.WhyFrozen(path));
+            throw new NodeUnavailableException(Connection.DescribeFreeze(path));
         }
     }
 }

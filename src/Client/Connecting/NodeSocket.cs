@@ -26,11 +26,11 @@ internal static class NodeSocket
     /// <summary>
     /// Whether the default socket belongs to a node that is configured on this machine, running or not.
     /// </summary>
-    public static bool IsOfInstalledNode =>
+    public static bool BelongsToInstalledNode =>
         string.IsNullOrEmpty(Environment.GetEnvironmentVariable("OCF_SOCKET")) && File.Exists(InstalledClusterFile);
 
     /// <summary>Returns the path of the link that points to a running node of a development cluster.</summary>
-    public static string LinkIn(string developmentFolder) => Path.Combine(developmentFolder, "node.sock");
+    public static string GetLinkPath(string developmentFolder) => Path.Combine(developmentFolder, "node.sock");
 
     /// <summary>
     /// Returns the sockets of this machine's nodes, or else that of a development cluster. The latter is never used on
@@ -45,8 +45,8 @@ internal static class NodeSocket
             if (sockets.Length > 0) return sockets;
         }
 
-        if (DevelopmentFolder is { } folder && File.Exists(LinkIn(folder)) && !File.Exists(InstalledClusterFile))
-            return [LinkIn(folder)];
+        if (DevelopmentFolder is { } folder && File.Exists(GetLinkPath(folder)) && !File.Exists(InstalledClusterFile))
+            return [GetLinkPath(folder)];
         return [];
     }
 

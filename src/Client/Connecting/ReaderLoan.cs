@@ -14,14 +14,14 @@ internal sealed class ReaderLoan(ITransport transport)
     /// <summary>
     /// The longest time that an asynchronous call blocks its thread. A healthy node answers in a fifth of it.
     /// </summary>
-    private const int MaxMicroseconds = 200;
+    private const int MaxBlockMicroseconds = 200;
 
     private readonly Lock _gate = new();
 
     // Completing one of these resumes the waiting reader. It is in the first field while the transport watches the
     // socket, and in the second after a requesting thread has borrowed it.
-    private TaskCompletionSource? _watched;
-    private TaskCompletionSource? _borrowed;
+    private TaskCompletionSource? _watchedReader;
+    private TaskCompletionSource? _borrowedReader;
 
     /// <summary>
     /// Completes when the transport is readable. Completes at once if the transport cannot watch, and the read then
@@ -43,10 +43,10 @@ internal sealed class ReaderLoan(ITransport transport)
     {
         lock (_gate)
         {
-            _borrowed = _watched;
-            _watched = null;
-            if (_borrowed is not null) transport.TryWatch(onReadable: null);
-            return _borrowed is not null;
+            _borrowedReader = _watchedReader;
+            _watchedReader = null;
+            if (_borrowedReader is not null) transport.TryWatch(onReadable: null);
+            return _borrowedReader is not null;
         }
     }
 
@@ -55,16 +55,16 @@ internal sealed class ReaderLoan(ITransport transport)
     /// </summary>
     public void ReadOrReturn()
     {
-        if (_borrowed is not { } reader) return;
-        if (IsSoonReadable()) reader.SetResult();
+        if (_borrowedReader is not { } reader) return;
+        if (PollBriefly()) reader.SetResult();
         else Watch(reader);
     }
 
-    private bool IsSoonReadable()
+    private bool PollBriefly()
     {
         try
         {
-            return transport.Poll(MaxMicroseconds);
+            return transport.Poll(MaxBlockMicroseconds);
         }
         catch (ObjectDisposedException)
         {
@@ -77,8 +77,8 @@ internal sealed class ReaderLoan(ITransport transport)
     {
         lock (_gate)
         {
-            _watched = transport.TryWatch(() => OnReadable(reader)) ? reader : null;
-            if (_watched is not null) return;
+            _watchedReader = transport.TryWatch(() => OnReadable(reader)) ? reader : null;
+            if (_watchedReader is not null) return;
         }
 
         reader.SetResult();
@@ -88,8 +88,8 @@ internal sealed class ReaderLoan(ITransport transport)
     {
         lock (_gate)
         {
-            if (_watched != reader) return; // It was borrowed meanwhile.
-            _watched = null;
+            if (_watchedReader != reader) return; // It was borrowed meanwhile.
+            _watchedReader = null;
         }
 
         reader.SetResult();

@@ -6,26 +6,26 @@ namespace Ocf.Client;
 /// <summary>A file descriptor that is readable exactly while something is ready. It is not thread-safe.</summary>
 internal sealed class ReadyPipe : IDisposable
 {
-    private readonly AnonymousPipeServerStream _written = new(PipeDirection.Out);
-    private readonly AnonymousPipeClientStream _read;
+    private readonly AnonymousPipeServerStream _writeEnd = new(PipeDirection.Out);
+    private readonly AnonymousPipeClientStream _readEnd;
     private bool _isReady;
 
-    public ReadyPipe() => _read = new AnonymousPipeClientStream(PipeDirection.In, _written.ClientSafePipeHandle);
+    public ReadyPipe() => _readEnd = new AnonymousPipeClientStream(PipeDirection.In, _writeEnd.ClientSafePipeHandle);
 
-    public SafeHandle Descriptor => _read.SafePipeHandle;
+    public SafeHandle Descriptor => _readEnd.SafePipeHandle;
 
     /// <summary>Sets the state. The pipe holds one byte while ready, and is empty otherwise.</summary>
     public void Set(bool isReady)
     {
         if (isReady == _isReady) return;
-        if (isReady) _written.WriteByte(1);
-        else _read.ReadByte();
+        if (isReady) _writeEnd.WriteByte(1);
+        else _readEnd.ReadByte();
         _isReady = isReady;
     }
 
     public void Dispose()
     {
-        _read.Dispose();
-        _written.Dispose();
+        _readEnd.Dispose();
+        _writeEnd.Dispose();
     }
 }

@@ -16,53 +16,54 @@ internal sealed class ServiceSession : IAsyncDisposable
     public const ulong JoinCall = 1;
 
     /// <summary>The maximum number of unread answers of one call. Beyond that the call ends as lost.</summary>
-    private const int MaxWaiting = 4096;
+    private const int MaxUnreadAnswers = 4096;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Connection _connection;
 
     // The unread answers of each open call, by call number.
-    private readonly ConcurrentDictionary<ulong, Channel<Message>> _open = new();
+    private readonly ConcurrentDictionary<ulong, Channel<Message>> _openCalls = new();
 
     // The set of unanswered calls whose request an earlier release may not know. The values are unused.
-    private readonly ConcurrentDictionary<ulong, bool> _optional = new();
+    private readonly ConcurrentDictionary<ulong, bool> _optionalCalls = new();
     private readonly Channel<Message> _joinAnswers;
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _sendLock = new(1);
     private readonly Task _receiving;
 
     // Set when the session has ended. Calls that are still open, and all later ones, get it as their answer.
-    private volatile Message? _end;
-    private ulong _last = JoinCall;
+    private volatile Message? _finalAnswer;
+    private ulong _lastCall = JoinCall;
     private bool _isDisposed;
 
-    private ServiceSession(Connection connection, Message first)
+    private ServiceSession(Connection connection, Message joinAnswer)
     {
         _connection = connection;
-        First = first;
-        _joinAnswers = Open(JoinCall);
+        JoinAnswer = joinAnswer;
+        _joinAnswers = OpenCall(JoinCall);
         _receiving = ReceiveAsync();
     }
 
     /// <summary>The answer to the join.</summary>
-    public Message First { get; }
+    public Message JoinAnswer { get; }
 
     public Connection Connection => _connection;
 
     /// <summary>Joins as soon as a node with quorum answers.</summary>
-    public static async Task<ServiceSession> OpenAsync(INodeLink link, ClientRequest join, CancellationToken stop)
+    public static async Task<ServiceSession> OpenAsync(
+        INodeLink link, ClientRequest join, CancellationToken cancellation)
     {
         while (true)
         {
-            var connection = await link.WaitForNodeAsync(stop).ConfigureAwait(false);
+            var connection = await link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             ServiceSession? session = null;
             try
             {
-                await connection.AskAsync(join, stop, JoinCall).ConfigureAwait(false);
-                var answer = (await connection.ReadAsync(stop).ConfigureAwait(false))?.Answer;
+                await connection.SendAsync(join, cancellation, JoinCall).ConfigureAwait(false);
+                var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
                 if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
                 {
-                    session = new ServiceSession(connection, Checked(answer));
+                    session = new ServiceSession(connection, ThrowIfRefused(answer));
                     return session;
                 }
             }
@@ -71,50 +72,51 @@ internal sealed class ServiceSession : IAsyncDisposable
                 if (session is null) await LeaveAsync(connection).ConfigureAwait(false);
             }
 
-            await ClientEnvironment.DelayAsync(Pause, stop).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
     /// <summary>The next answer to the join.</summary>
-    public Task<Message> NextAsync(CancellationToken stop) => NextAsync(_joinAnswers, stop);
+    public Task<Message> ReadAnswerAsync(CancellationToken cancellation) => ReadAnswerAsync(_joinAnswers, cancellation);
 
     /// <summary>
     /// Sends a request and waits for its last answer. Cancels the call at the node if the wait ends earlier.
     /// </summary>
     /// <param name="request">What the client asks for in its session.</param>
-    /// <param name="stop">Ends the wait.</param>
-    /// <param name="goesOn">Handles an answer, and returns whether another one follows.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="expectsMore">Handles an answer, and returns whether another one follows.</param>
     /// <param name="onSent">Is given the number of the call.</param>
     /// <param name="isOptional">
     /// If true, the session continues even if the node's release does not know the request.
     /// </param>
-    public async Task<T> AskAsync<T>(
-        ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null, Action<ulong>? onSent = null,
+    public async Task<T> CallAsync<T>(
+        ClientRequest request, CancellationToken cancellation, Func<T, bool>? expectsMore = null,
+        Action<ulong>? onSent = null,
         bool isOptional = false)
         where T : ClientAnswer
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         // SendAsync releases the semaphore.
-        await _turn.WaitAsync(stop).ConfigureAwait(false);
-        var call = ++_last;
-        var answers = Open(call);
-        if (isOptional) _optional[call] = true;
+        await _sendLock.WaitAsync(cancellation).ConfigureAwait(false);
+        var call = ++_lastCall;
+        var answers = OpenCall(call);
+        if (isOptional) _optionalCalls[call] = true;
         try
         {
             await SendAsync(request, call).ConfigureAwait(false);
             onSent?.Invoke(call);
             while (true)
             {
-                var response = (T)await NextAsync(answers, stop).ConfigureAwait(false);
-                if (goesOn is null || !goesOn(response)) return response;
+                var response = (T)await ReadAnswerAsync(answers, cancellation).ConfigureAwait(false);
+                if (expectsMore is null || !expectsMore(response)) return response;
             }
         }
         finally
         {
             // If the call is still open, its last answer has not arrived. A null request cancels it at the node.
-            if (_open.TryRemove(call, out _))
+            if (_openCalls.TryRemove(call, out _))
             {
-                await _turn.WaitAsync(CancellationToken.None).ConfigureAwait(false);
+                await _sendLock.WaitAsync(CancellationToken.None).ConfigureAwait(false);
                 await SendAsync(request: null, call).ConfigureAwait(false);
             }
         }
@@ -123,10 +125,10 @@ internal sealed class ServiceSession : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, true)) return;
-        await _turn.WaitAsync().ConfigureAwait(false);
-        _end ??= new ProgramRefused(RefusalReason.Lost, "the client has left");
+        await _sendLock.WaitAsync().ConfigureAwait(false);
+        _finalAnswer ??= new ProgramRefused(RefusalReason.Lost, "the client has left");
         await LeaveAsync(_connection).ConfigureAwait(false);
-        _turn.Release();
+        _sendLock.Release();
         await _receiving.ConfigureAwait(false);
     }
 
@@ -135,22 +137,22 @@ internal sealed class ServiceSession : IAsyncDisposable
     /// </summary>
     private static async Task LeaveAsync(Connection connection)
     {
-        await connection.AskAsync(request: null, cancellation: default, JoinCall).ConfigureAwait(false);
+        await connection.SendAsync(request: null, cancellation: default, JoinCall).ConfigureAwait(false);
         connection.Dispose();
     }
 
-    private static Message Checked(Message answer) => answer switch
+    private static Message ThrowIfRefused(Message answer) => answer switch
     {
         ProgramRefused { Reason: RefusalReason.Lost } lost => throw new OutcomeUnknownException(lost.Why),
         ProgramRefused refused => throw new RequestRefusedException(refused.Why) { Reason = refused.Reason },
         _ => answer,
     };
 
-    private Channel<Message> Open(ulong call)
+    private Channel<Message> OpenCall(ulong call)
     {
-        var answers = System.Threading.Channels.Channel.CreateBounded<Message>(MaxWaiting);
-        _open[call] = answers;
-        if (_end is not null) answers.Writer.TryComplete();
+        var answers = System.Threading.Channels.Channel.CreateBounded<Message>(MaxUnreadAnswers);
+        _openCalls[call] = answers;
+        if (_finalAnswer is not null) answers.Writer.TryComplete();
         return answers;
     }
 
@@ -161,21 +163,23 @@ internal sealed class ServiceSession : IAsyncDisposable
     {
         try
         {
-            if (_end is null) await _connection.AskAsync(request, cancellation: default, call).ConfigureAwait(false);
+            if (_finalAnswer is null)
+                await _connection.SendAsync(request, cancellation: default, call).ConfigureAwait(false);
         }
         finally
         {
-            _turn.Release();
+            _sendLock.Release();
         }
     }
 
-    private async Task<Message> NextAsync(Channel<Message> answers, CancellationToken stop)
+    private async Task<Message> ReadAnswerAsync(Channel<Message> answers, CancellationToken cancellation)
     {
-        while (await answers.Reader.WaitToReadAsync(stop).ConfigureAwait(false))
+        while (await answers.Reader.WaitToReadAsync(cancellation).ConfigureAwait(false))
             if (answers.Reader.TryRead(out var answer))
-                return Checked(answer);
+                return ThrowIfRefused(answer);
         // The channel was closed, either because the session has ended or because it overflowed.
-        return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
+        return ThrowIfRefused(
+            _finalAnswer ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
     }
 
     /// <summary>Reads the connection until the session ends, and routes each answer to its call.</summary>
@@ -183,18 +187,19 @@ internal sealed class ServiceSession : IAsyncDisposable
     {
         try
         {
-            while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } response)
+            while (_finalAnswer is null
+                && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } response)
             {
                 // A node cannot report the call number of a request that it cannot decode, but it refuses such requests
                 // in order.
-                if (response is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
-                    response = response with { Call = _optional.Keys.Min() };
-                _optional.TryRemove(response.Call, out _);
+                if (response is { Call: 0, Status: ClientStatus.Invalid } && !_optionalCalls.IsEmpty)
+                    response = response with { Call = _optionalCalls.Keys.Min() };
+                _optionalCalls.TryRemove(response.Call, out _);
                 var answer = response.Answer ?? ToRefusal(response);
                 // The last answer to the join ends the session, and so does a refusal without a call number (zero).
-                if (response is { Call: <= JoinCall, IsLast: true }) _end = answer;
-                if (!_open.TryGetValue(response.Call, out var answers)) continue;
-                if (response.IsLast) _open.TryRemove(response.Call, out _);
+                if (response is { Call: <= JoinCall, IsLast: true }) _finalAnswer = answer;
+                if (!_openCalls.TryGetValue(response.Call, out var answers)) continue;
+                if (response.IsLast) _openCalls.TryRemove(response.Call, out _);
                 if (!answers.Writer.TryWrite(answer)) answers.Writer.TryComplete();
             }
         }
@@ -203,8 +208,8 @@ internal sealed class ServiceSession : IAsyncDisposable
             // DisposeAsync has closed the connection.
         }
 
-        _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
-        foreach (var answers in _open.Values.Append(_joinAnswers)) answers.Writer.TryComplete();
+        _finalAnswer ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
+        foreach (var answers in _openCalls.Values.Append(_joinAnswers)) answers.Writer.TryComplete();
     }
 
     /// <summary>Describes a response that carries no answer as a refusal.</summary>

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// <summary>The Unix socket of the node on this machine.</summary>
 internal sealed class SocketTransport : ITransport
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly NetworkStream _stream;
     private readonly SocketWatch _watch;
@@ -21,11 +21,11 @@ internal sealed class SocketTransport : ITransport
 
     /// <inheritdoc cref="Dialer"/>
     public static Task<ITransport> ConnectAsync(string path, CancellationToken cancellation) =>
-        ConnectAsync(path, from: null, cancellation);
+        ConnectAsync(path, localEndPoint: null, cancellation);
 
     /// <summary>Connects to the node, optionally from a bound address that the node can read.</summary>
     public static async Task<ITransport> ConnectAsync(
-        string path, UnixDomainSocketEndPoint? from, CancellationToken cancellation)
+        string path, UnixDomainSocketEndPoint? localEndPoint, CancellationToken cancellation)
     {
         // Report a bad path as a refusal. Callers would keep retrying if it were reported as an unavailable node.
         if (Encoding.UTF8.GetByteCount(path) is 0 or > Connection.MaxPathBytes)
@@ -37,7 +37,7 @@ internal sealed class SocketTransport : ITransport
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             try
             {
-                if (from is not null) socket.Bind(from);
+                if (localEndPoint is not null) socket.Bind(localEndPoint);
                 await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation).ConfigureAwait(false);
                 return new SocketTransport(socket);
             }
@@ -62,7 +62,7 @@ internal sealed class SocketTransport : ITransport
                 throw;
             }
 
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+            await Task.Delay(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class SocketTransport : ITransport
         return BitConverter.ToInt32(credentials);
     }
 
-    public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
+    public void SetSendBufferSize(int bytes) => _stream.Socket.SendBufferSize = bytes;
 
     /// <summary>
     /// Waits until the socket is readable. Short waits bypass the runtime, which rounds timeouts down to milliseconds.

@@ -10,13 +10,13 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
 {
-    private const int Add = 1; // EPOLL_CTL_ADD
-    private const int Remove = 2; // EPOLL_CTL_DEL
-    private const int Change = 3; // EPOLL_CTL_MOD
+    private const int AddOperation = 1; // EPOLL_CTL_ADD
+    private const int RemoveOperation = 2; // EPOLL_CTL_DEL
+    private const int ModifyOperation = 3; // EPOLL_CTL_MOD
     private const int Readable = 1; // EPOLLIN, and also POLLIN
-    private const int Once = 1 << 30; // EPOLLONESHOT
+    private const int OneShot = 1 << 30; // EPOLLONESHOT
     private const int CloseOnExec = 0x80000; // EPOLL_CLOEXEC
-    private const int MaxReady = 64;
+    private const int MaxEventsPerWait = 64;
 
     /// <summary>
     /// The size of <c>struct epoll_event</c>, which has the events in its first four bytes and an id in its last eight.
@@ -24,7 +24,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     private static readonly int EventLength =
         RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.X86 ? 12 : 16;
 
-    private static readonly Lazy<int> Epoll = new(Start);
+    private static readonly Lazy<int> Epoll = new(StartEpollThread);
 
     /// <summary>
     /// The pending callbacks. Each has its own id, so that a late event cannot trigger a later callback of the same
@@ -37,7 +37,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     private readonly Lock _gate = new();
 
     // The id of this socket's latest registration, or zero if the socket has never been added to epoll.
-    private long _id;
+    private long _registrationId;
     private bool _isDisposed;
 
     /// <inheritdoc cref="ITransport.TryWatch"/>
@@ -46,13 +46,13 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
         lock (_gate)
         {
             if (_isDisposed || Epoll.Value < 0) return false;
-            Callbacks.TryRemove(_id, out _);
-            var what = _id == 0 ? Add : Change;
-            _id = Interlocked.Increment(ref _lastId);
-            if (onReadable is not null) Callbacks[_id] = onReadable;
-            var events = onReadable is null ? Once : Readable | Once;
-            if (TryControl(what, events)) return true;
-            Callbacks.TryRemove(_id, out _);
+            Callbacks.TryRemove(_registrationId, out _);
+            var operation = _registrationId == 0 ? AddOperation : ModifyOperation;
+            _registrationId = Interlocked.Increment(ref _lastId);
+            if (onReadable is not null) Callbacks[_registrationId] = onReadable;
+            var events = onReadable is null ? OneShot : Readable | OneShot;
+            if (TryControl(operation, events)) return true;
+            Callbacks.TryRemove(_registrationId, out _);
             return false;
         }
     }
@@ -61,9 +61,9 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     public bool Poll(int microseconds)
     {
         // If the socket is closed meanwhile, this may watch another file. The read that follows fails all the same.
-        var wanted = new PollEntry((int)socket.DangerousGetHandle(), Readable, Found: 0);
+        var entry = new PollEntry((int)socket.DangerousGetHandle(), Readable, ReturnedEvents: 0);
         // The timeout is a struct timespec: seconds and nanoseconds.
-        return Poll(ref wanted, count: 1, [0, microseconds * 1000], signals: 0) > 0;
+        return Poll(ref entry, count: 1, [0, microseconds * 1000], signals: 0) > 0;
     }
 
     /// <summary>
@@ -74,59 +74,60 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     {
         lock (_gate)
         {
-            if (_id != 0 && !_isDisposed) TryControl(Remove, events: 0);
+            if (_registrationId != 0 && !_isDisposed) TryControl(RemoveOperation, events: 0);
             _isDisposed = true;
-            Notify(_id);
+            RunCallback(_registrationId);
         }
     }
 
     /// <summary>Creates the epoll instance and starts its thread. Returns its descriptor, or -1 on failure.</summary>
-    private static int Start()
+    private static int StartEpollThread()
     {
-        var epoll = OperatingSystem.IsLinux() ? Create(CloseOnExec) : -1;
-        if (epoll >= 0) new Thread(() => Serve(epoll)) { IsBackground = true, Name = "Ocf sockets" }.UnsafeStart();
+        var epoll = OperatingSystem.IsLinux() ? EpollCreate(CloseOnExec) : -1;
+        if (epoll >= 0)
+            new Thread(() => DispatchEvents(epoll)) { IsBackground = true, Name = "Ocf sockets" }.UnsafeStart();
         return epoll;
     }
 
-    private static void Serve(int epoll)
+    private static void DispatchEvents(int epoll)
     {
-        var events = new byte[MaxReady * EventLength];
+        var events = new byte[MaxEventsPerWait * EventLength];
         while (true)
         {
-            var ready = Wait(epoll, events, MaxReady, Timeout.Infinite);
-            for (var i = 0; i < ready; i++)
+            var readyCount = EpollWait(epoll, events, MaxEventsPerWait, Timeout.Infinite);
+            for (var i = 0; i < readyCount; i++)
             {
                 var idOffset = (i + 1) * EventLength - sizeof(long);
-                Notify(BitConverter.ToInt64(events, idOffset));
+                RunCallback(BitConverter.ToInt64(events, idOffset));
             }
         }
     }
 
-    private static void Notify(long id)
+    private static void RunCallback(long id)
     {
         if (Callbacks.TryRemove(id, out var callback)) _ = Task.Run(callback);
     }
 
-    private bool TryControl(int what, int events)
+    private bool TryControl(int operation, int events)
     {
-        Span<byte> wanted = stackalloc byte[EventLength];
-        BitConverter.TryWriteBytes(wanted, events);
-        BitConverter.TryWriteBytes(wanted[^sizeof(long)..], _id);
-        return Control(Epoll.Value, what, socket, wanted) == 0;
+        Span<byte> epollEvent = stackalloc byte[EventLength];
+        BitConverter.TryWriteBytes(epollEvent, events);
+        BitConverter.TryWriteBytes(epollEvent[^sizeof(long)..], _registrationId);
+        return EpollControl(Epoll.Value, operation, socket, epollEvent) == 0;
     }
 
     [LibraryImport("libc", EntryPoint = "epoll_create1")]
-    private static partial int Create(int flags);
+    private static partial int EpollCreate(int flags);
 
     [LibraryImport("libc", EntryPoint = "epoll_ctl")]
-    private static partial int Control(int epoll, int what, SafeHandle socket, ReadOnlySpan<byte> wanted);
+    private static partial int EpollControl(int epoll, int what, SafeHandle socket, ReadOnlySpan<byte> wanted);
 
     [LibraryImport("libc", EntryPoint = "epoll_wait")]
-    private static partial int Wait(int epoll, Span<byte> events, int most, int milliseconds);
+    private static partial int EpollWait(int epoll, Span<byte> events, int most, int milliseconds);
 
     [LibraryImport("libc", EntryPoint = "ppoll")]
     private static partial int Poll(ref PollEntry entries, nuint count, ReadOnlySpan<nint> timeout, nint signals);
 
     /// <summary><c>struct pollfd</c>.</summary>
-    private readonly record struct PollEntry(int Descriptor, short Wanted, short Found);
+    private readonly record struct PollEntry(int Descriptor, short Events, short ReturnedEvents);
 }

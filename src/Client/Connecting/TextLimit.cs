@@ -9,17 +9,17 @@ namespace Ocf.Client;
 internal static class TextLimit
 {
     /// <exception cref="RequestRefusedException">The text is too long in UTF-8.</exception>
-    public static void Check(string? text, int most, string what)
+    public static void Check(string? text, int maxBytes, string description)
     {
         var bytes = Encoding.UTF8.GetByteCount(text ?? "");
-        if (bytes > most)
-            throw new RequestRefusedException($"{what} has {bytes} bytes, and may have {most}");
+        if (bytes > maxBytes)
+            throw new RequestRefusedException($"{description} has {bytes} bytes, and may have {maxBytes}");
     }
 
     /// <exception cref="ArgumentException">The text in that parameter is too long in UTF-8.</exception>
-    public static void Check(string text, int most, string what, string parameter)
+    public static void Check(string text, int maxBytes, string description, string parameterName)
     {
-        if (Encoding.UTF8.GetByteCount(text) > most)
-            throw new ArgumentException($"{what} has at most {most} bytes", parameter);
+        if (Encoding.UTF8.GetByteCount(text) > maxBytes)
+            throw new ArgumentException($"{description} has at most {maxBytes} bytes", parameterName);
     }
 }

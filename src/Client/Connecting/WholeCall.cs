@@ -23,13 +23,13 @@ internal static class WholeCall
     {
         using var connection = await link.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
             .ConfigureAwait(false);
-        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        await connection.SendAsync(request, cancellation).ConfigureAwait(false);
         var parts = new List<T>();
         while (await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } response)
         {
             // Call number zero means that the node could not decode the request, so it must run an earlier release.
             if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
-            if (Connection.Accept(response)?.Answer is not T part) break;
+            if (Connection.EnsureAccepted(response)?.Answer is not T part) break;
             parts.Add(part);
             if (response.IsLast) return (parts, response.Standing);
         }

@@ -12,7 +12,7 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class Topic : ITopic
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly ClusterState _state;
     private readonly string _name;
@@ -36,7 +36,7 @@ public sealed class Topic : ITopic
     public async Task<Topic> OpenAsync(CancellationToken cancellation = default)
     {
         if (_generation is not null) return this;
-        var generation = await UseWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation)
+        var generation = await ExecuteWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation)
             .ConfigureAwait(false);
         return new Topic(_state, _name, generation);
     }
@@ -45,14 +45,14 @@ public sealed class Topic : ITopic
     /// Creates the topic if it does not exist. Only administrators may do this; other users can then publish to it.
     /// </summary>
     public Task CreateAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Create, cursor: "", number: null, cancellation);
+        ExecuteAsync(TopicAct.Create, cursor: "", number: null, cancellation);
 
     /// <summary>
     /// Gives the name to a new, empty topic, and drops the cursors. Clients that are reading or have opened the old
     /// topic continue to use it among themselves. Only administrators may do this.
     /// </summary>
     public Task UnlinkAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Unlink, cursor: "", number: null, cancellation);
+        ExecuteAsync(TopicAct.Unlink, cursor: "", number: null, cancellation);
 
     /// <summary>Publishes an event exactly once, even if this node ends meanwhile.</summary>
     /// <returns>The event's number, once it is on the disks of a majority.</returns>
@@ -69,9 +69,9 @@ public sealed class Topic : ITopic
         var length = news.Bytes?.Length;
         if (length > StateLimits.Bytes)
             throw new RequestRefusedException($"the event has {length} bytes, and may have {StateLimits.Bytes}");
-        Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
+        Payload? bytes = news.Bytes is { } content ? new Payload(content) : null;
         var result = await _state.ChangeAsync(
-            (session, rest) => new PublishEvent(
+            (session, timeout) => new PublishEvent(
                 _name,
                 news.Text,
                 news.Subject,
@@ -79,7 +79,7 @@ public sealed class Topic : ITopic
                 news.Priority,
                 news.Retention,
                 Once: "",
-                rest,
+                timeout,
                 _generation,
                 bytes, news.Reference, session),
             cancellation).ConfigureAwait(false);
@@ -93,17 +93,17 @@ public sealed class Topic : ITopic
 
     /// <summary>Drops an event before its retention is over.</summary>
     public Task ClearAsync(ulong number, CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Clear, cursor: "", number, cancellation);
+        ExecuteAsync(TopicAct.Clear, cursor: "", number, cancellation);
 
     /// <summary>Removes a cursor (<see cref="Subscription.Cursor"/>).</summary>
     public Task ForgetAsync(string cursor, CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Forget, cursor, number: null, cancellation);
+        ExecuteAsync(TopicAct.Forget, cursor, number: null, cancellation);
 
     /// <summary>
     /// Drops all events and cursors. Current readers continue, and the numbering of events is not reset.
     /// </summary>
     public Task RemoveAsync(CancellationToken cancellation = default) =>
-        UseAsync(TopicAct.Remove, cursor: "", number: null, cancellation);
+        ExecuteAsync(TopicAct.Remove, cursor: "", number: null, cancellation);
 
     /// <summary>Reads the events of this topic in order, until the caller stops.</summary>
     /// <param name="after">See <see cref="Subscription.After"/>.</param>
@@ -117,7 +117,7 @@ public sealed class Topic : ITopic
     public async IAsyncEnumerable<TopicEvent> ReadAsync(
         Subscription wanted, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var (events, acknowledge) = await BeginAsync(wanted, cancellation).ConfigureAwait(false);
+        var (events, acknowledge) = await SubscribeAsync(wanted, cancellation).ConfigureAwait(false);
         await foreach (var next in events.WithCancellation(cancellation).ConfigureAwait(false))
         {
             yield return next;
@@ -129,114 +129,119 @@ public sealed class Topic : ITopic
         await OpenAsync(cancellation).ConfigureAwait(false);
 
     /// <summary>Starts a subscription. Completes once the reader's starting position is fixed.</summary>
-    internal async Task<TopicReading> BeginAsync(Subscription wanted, CancellationToken cancellation)
+    internal async Task<TopicReading> SubscribeAsync(Subscription subscription, CancellationToken cancellation)
     {
-        foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
-        if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
+        foreach (var subject in subscription.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
+        if (subscription.Subjects.Count > ReadEvents.MaxSubjects)
             throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
-        if (wanted.OtherTopics.Count > OtherTopics.MaxTopics)
+        if (subscription.OtherTopics.Count > OtherTopics.MaxTopics)
             throw new RequestRefusedException($"a reader has at most {OtherTopics.MaxTopics} other topics");
         var topics = new List<Topic>();
-        var places = new List<TopicPlace>();
-        var otherTopics = wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name));
+        var positions = new List<TopicPlace>();
+        var otherTopics = subscription.OtherTopics.Except([_name]).Select(name => new Topic(_state, name));
         foreach (var topic in otherTopics.Prepend(this))
         {
-            var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
-            var last = await open.UseWithRetryAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
+            var openTopic = await topic.OpenAsync(cancellation).ConfigureAwait(false);
+            var startAfter = await openTopic.ExecuteWithRetryAsync(
+                TopicAct.Open, subscription.Cursor, subscription.After, cancellation)
                 .ConfigureAwait(false);
-            topics.Add(open);
-            places.Add(new TopicPlace(open._name, last, open._generation));
+            topics.Add(openTopic);
+            positions.Add(new TopicPlace(openTopic._name, startAfter, openTopic._generation));
         }
 
         // The topics were opened one after another. Start at a revision from which none of them has a gap.
-        var readsOnlyNewEvents = wanted is { After: null, Cursor: "" };
-        var begin = readsOnlyNewEvents && places.Count > 1
+        var readsOnlyNewEvents = subscription is { After: null, Cursor: "" };
+        var startRevision = readsOnlyNewEvents && positions.Count > 1
             ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
             : 0;
-        return new TopicReading(FollowAsync(wanted, [.. places], begin, CancellationToken.None), AdvanceCursorAsync);
+        return new TopicReading(
+            FollowAsync(subscription, [.. positions], startRevision, CancellationToken.None), AdvanceCursorAsync);
 
-        Task AdvanceCursorAsync(TopicEvent done, CancellationToken stop)
+        Task AdvanceCursorAsync(TopicEvent processed, CancellationToken stop)
         {
-            if (wanted.Cursor == "") return Task.CompletedTask;
-            var source = topics.First(topic => topic._name == done.Topic);
-            return source.UseWithRetryAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop);
+            if (subscription.Cursor == "") return Task.CompletedTask;
+            var source = topics.First(topic => topic._name == processed.Topic);
+            return source.ExecuteWithRetryAsync(TopicAct.Acknowledge, subscription.Cursor, processed.Number, stop);
         }
     }
 
     /// <summary>
     /// Yields the events of the subscribed topics, and reconnects when the node restarts. The position in each topic is
-    /// advanced in <paramref name="places"/>. Events up to the revision <paramref name="begin"/> are skipped.
+    /// advanced in <paramref name="positions"/>. Events up to the revision <paramref name="startRevision"/> are
+    /// skipped.
     /// </summary>
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
-        Subscription wanted, TopicPlace[] places, ulong begin, [EnumeratorCancellation] CancellationToken cancellation)
+        Subscription subscription, TopicPlace[] positions, ulong startRevision,
+        [EnumeratorCancellation] CancellationToken cancellation)
     {
         // For each topic, how many events were dropped unread. The count is reported with the topic's next event.
-        var missed = new ulong[places.Length];
+        var missed = new ulong[positions.Length];
         while (true)
         {
             using var connection = await _state.Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            while (await NextAsync(connection, wanted, places, cancellation).ConfigureAwait(false) is { } response)
+            while (await ReadBatchAsync(connection, subscription, positions, cancellation).ConfigureAwait(false)
+                is { } response)
             {
-                if (response.IsLeaving && wanted.EndsWithNode) yield break;
+                if (response.IsLeaving && subscription.EndsWithNode) yield break;
                 if (response.IsLeaving) break;
                 var i = response.Place;
-                places[i] = places[i] with { After = response.Last };
+                positions[i] = positions[i] with { After = response.Last };
                 missed[i] += response.Lost;
-                foreach (var next in response.Events.Where(each => each.Id > begin))
+                foreach (var next in response.Events.Where(each => each.Id > startRevision))
                 {
-                    var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
-                    DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);
+                    var (number, text, subject, priority, publisher, node, unixSeconds, id, reference, bytes) = next;
+                    DateTimeOffset? time = unixSeconds == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
                     yield return new TopicEvent(number, text, missed[i], subject, priority, publisher, node, time)
                     {
-                        Topic = places[i].Topic, Id = id, Reference = reference, Binary = bytes,
+                        Topic = positions[i].Topic, Id = id, Reference = reference, Binary = bytes,
                     };
                     missed[i] = 0;
                 }
             }
 
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
     /// <summary>Requests the next batch of events. Returns null if the node has ended.</summary>
-    private static async Task<EventsTold?> NextAsync(
-        Connection connection, Subscription wanted, TopicPlace[] places, CancellationToken cancellation)
+    private static async Task<EventsTold?> ReadBatchAsync(
+        Connection connection, Subscription subscription, TopicPlace[] positions, CancellationToken cancellation)
     {
-        var (name, after, generation) = places[0];
-        var others = places.Length > 1 ? new OtherTopics(places[1..]) : null;
-        var read = new ReadEvents(name, after, wanted.Subjects, wanted.Priority, generation, others);
-        await connection.AskAsync(read, cancellation).ConfigureAwait(false);
+        var (name, after, generation) = positions[0];
+        var others = positions.Length > 1 ? new OtherTopics(positions[1..]) : null;
+        var read = new ReadEvents(name, after, subscription.Subjects, subscription.Priority, generation, others);
+        await connection.SendAsync(read, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
         if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
         return answer as EventsTold;
     }
 
     /// <summary>
-    /// Repeats <see cref="UseAsync"/> until it has a result. Gives up once the node has answered no request of this
+    /// Repeats <see cref="ExecuteAsync"/> until it has a result. Gives up once the node has answered no request of this
     /// client for most of its wait limit.
     /// </summary>
-    internal async Task<ulong> UseWithRetryAsync(
-        TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    internal async Task<ulong> ExecuteWithRetryAsync(
+        TopicAct operation, string cursor, ulong? number, CancellationToken cancellation)
     {
         var node = _state.Link.Node;
-        var answers = node.Answers;
+        var answerCount = node.AnswerCount;
         var silentSince = ClientEnvironment.Timestamp;
         while (true)
         {
             try
             {
-                return await UseAsync(act, cursor, number, cancellation).ConfigureAwait(false);
+                return await ExecuteAsync(operation, cursor, number, cancellation).ConfigureAwait(false);
             }
             catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException)
             {
                 // Retry, because a reader survives restarts of its node, and its requests are idempotent.
-                await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
-                if (node.Answers != answers)
+                await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
+                if (node.AnswerCount != answerCount)
                 {
-                    answers = node.Answers;
+                    answerCount = node.AnswerCount;
                     silentSince = ClientEnvironment.Timestamp;
                 }
-                else if (ClientEnvironment.Since(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
+                else if (ClientEnvironment.ElapsedSince(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
                 {
                     if (fault is NodeUnavailableException unavailable) throw unavailable;
                     throw new NodeUnavailableException(_state.Link.WhyUnanswered);
@@ -250,13 +255,15 @@ public sealed class Topic : ITopic
     /// For <see cref="TopicAct.Bind"/>, the topic's generation. For <see cref="TopicAct.Open"/>, the event number after
     /// which to read.
     /// </returns>
-    private async Task<ulong> UseAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    private async Task<ulong> ExecuteAsync(
+        TopicAct operation, string cursor, ulong? number, CancellationToken cancellation)
     {
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
         // A reader's requests need no session, as they are idempotent. A read-only user could not get one.
-        var isReading = act is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
+        var isReading = operation is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
         var (outcome, last, _) = await _state.ChangeAsync(
-            (session, rest) => new UseTopic(_name, act, cursor, number, Once: "", rest, _generation, session),
+            (session, timeout) =>
+                new UseTopic(_name, operation, cursor, number, Once: "", timeout, _generation, session),
             cancellation, isReading ? SessionScope.None : SessionScope.Cluster).ConfigureAwait(false);
         return outcome == StateOutcome.Done
             ? last

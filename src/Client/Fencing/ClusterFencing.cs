@@ -29,15 +29,15 @@ public sealed class ClusterFencing : IClusterFencing
     /// </summary>
     /// <exception cref="RequestRefusedException">This node cannot request the fencing of that node.</exception>
     public Task<ulong> LifeOfAsync(string node, CancellationToken cancellation = default) =>
-        IncarnationOfAsync(node, isOff: false, cancellation);
+        GetIncarnationAsync(node, isOff: false, cancellation);
 
     /// <summary>
     /// Returns the newest incarnation of a node, by sending a fencing request that names none and so has no effect.
     /// With <paramref name="isOff"/>, which prepares a confirmation that the node is off, this works without quorum.
     /// </summary>
-    internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
+    internal async Task<ulong> GetIncarnationAsync(string node, bool isOff, CancellationToken cancellation)
     {
-        var fenced = await AskAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
+        var fenced = await SendRequestAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
             .ConfigureAwait(false)
             ?? throw new NodeUnavailableException(_link.WhyUnanswered);
         return fenced.Life ?? throw new RequestRefusedException(fenced.Why);
@@ -50,13 +50,13 @@ public sealed class ClusterFencing : IClusterFencing
     /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be.</exception>
     /// <exception cref="OutcomeUnknownException">The node may be off, or may yet be fenced.</exception>
     public Task FenceAsync(string node, string by, CancellationToken cancellation = default) =>
-        OrderAsync(new FenceNode(node, by, IsOff: false, Patience), cancellation);
+        ExecuteCommandAsync(new FenceNode(node, by, IsOff: false, Patience), cancellation);
 
     /// <summary>
     /// Fences one incarnation of a node (<see cref="LifeOfAsync"/>). Refused once a later incarnation has joined.
     /// </summary>
     public Task FenceAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
-        OrderAsync(new FenceNode(node, by, IsOff: false, Patience, life), cancellation);
+        ExecuteCommandAsync(new FenceNode(node, by, IsOff: false, Patience, life), cancellation);
 
     /// <summary>
     /// Confirms manually that a lost node is off, when no device can do so. Its resources are started elsewhere at
@@ -67,14 +67,14 @@ public sealed class ClusterFencing : IClusterFencing
     /// <param name="cancellation">Ends the wait, not the request.</param>
     /// <exception cref="RequestRefusedException">The node is a member.</exception>
     public Task ConfirmOffAsync(string node, string by, CancellationToken cancellation = default) =>
-        OrderAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
+        ExecuteCommandAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
 
     /// <summary>
     /// Confirms that one incarnation of a node is off (<see cref="LifeOfAsync"/>). Refused once a later incarnation has
     /// joined.
     /// </summary>
     public Task ConfirmOffAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
-        OrderAsync(new FenceNode(node, by, IsOff: true, Patience, life), cancellation);
+        ExecuteCommandAsync(new FenceNode(node, by, IsOff: true, Patience, life), cancellation);
 
     /// <summary>
     /// Has the node on this machine ask its fence devices for the state of each plug. Nothing is switched.
@@ -93,7 +93,7 @@ public sealed class ClusterFencing : IClusterFencing
         string? device, [EnumeratorCancellation] CancellationToken cancellation)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
+        await connection.SendAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
         var isLast = false;
         while (!isLast)
         {
@@ -106,20 +106,20 @@ public sealed class ClusterFencing : IClusterFencing
     }
 
     /// <summary>Sends a request on a new connection. Returns null if the node does not answer it.</summary>
-    private async Task<NodeFenced?> AskAsync(FenceNode order, CancellationToken cancellation)
+    private async Task<NodeFenced?> SendRequestAsync(FenceNode command, CancellationToken cancellation)
     {
         using var connection = await _link.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
-        await connection.AskAsync(order, cancellation).ConfigureAwait(false);
+        await connection.SendAsync(command, cancellation).ConfigureAwait(false);
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         return response?.Answer as NodeFenced;
     }
 
     /// <summary>Runs a fencing command against one incarnation, and throws unless the node is confirmed off.</summary>
-    private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
+    private async Task ExecuteCommandAsync(FenceNode command, CancellationToken cancellation)
     {
         var incarnation =
-            order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
-        var result = await AskAsync(order with { Life = incarnation }, cancellation).ConfigureAwait(false);
+            command.Life ?? await GetIncarnationAsync(command.Node, command.IsOff, cancellation).ConfigureAwait(false);
+        var result = await SendRequestAsync(command with { Life = incarnation }, cancellation).ConfigureAwait(false);
         switch (result)
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:

@@ -14,22 +14,22 @@ namespace Ocf.Client;
 /// </param>
 internal sealed record DlmPeer(int Id, ulong Incarnation, bool Wins)
 {
-    public const string Variable = "OCF_DLM_PEERS";
+    public const string EnvironmentVariable = "OCF_DLM_PEERS";
 
-    public ulong Number => (ulong)Id - 1;
+    public ulong NodeNumber => (ulong)Id - 1;
 
     /// <summary>Formats the value of the environment variable: one space-separated entry for each peer.</summary>
     public static string Format(IEnumerable<DlmPeer> peers) => string.Join(' ', peers.Select(
-        each => string.Create(CultureInfo.InvariantCulture, $"{each.Id}:{each.Incarnation}:{each.Wins}")));
+        peer => string.Create(CultureInfo.InvariantCulture, $"{peer.Id}:{peer.Incarnation}:{peer.Wins}")));
 
     /// <summary>Finds a peer in the output of <see cref="Format"/>. Returns null if it has no valid entry.</summary>
     public static DlmPeer? Find(string? peers, int id)
     {
-        foreach (var each in (peers ?? "").Split(' '))
+        foreach (var entry in (peers ?? "").Split(' '))
         {
-            if (each.Split(':') is not [var node, var text, var wins]) continue;
-            if (node != id.ToString(CultureInfo.InvariantCulture)) continue;
-            if (ulong.TryParse(text, CultureInfo.InvariantCulture, out var incarnation))
+            if (entry.Split(':') is not [var idText, var incarnationText, var wins]) continue;
+            if (idText != id.ToString(CultureInfo.InvariantCulture)) continue;
+            if (ulong.TryParse(incarnationText, CultureInfo.InvariantCulture, out var incarnation))
                 return new DlmPeer(id, incarnation, wins == bool.TrueString);
         }
 

@@ -5,7 +5,7 @@ namespace Ocf.Client;
 /// <summary>Links several buffers into one byte sequence without copying them, to be sent as one message.</summary>
 internal sealed class BufferChain : ReadOnlySequenceSegment<byte>
 {
-    public static ReadOnlySequence<byte> Of(IEnumerable<ReadOnlyMemory<byte>> buffers)
+    public static ReadOnlySequence<byte> ToSequence(IEnumerable<ReadOnlyMemory<byte>> buffers)
     {
         var first = new BufferChain();
         var last = first;

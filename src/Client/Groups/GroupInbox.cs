@@ -18,10 +18,10 @@ internal sealed class GroupInbox(TimeSpan timeout)
     private static readonly TimeSpan TimeoutWithoutReader = TimeSpan.FromSeconds(1);
 
     private readonly Channel<GroupEvent> _events = Channel.CreateUnbounded<GroupEvent>();
-    private TaskCompletionSource? _wake;
+    private TaskCompletionSource? _wakeUp;
     private int _count;
     private long _bytes;
-    private int _readers;
+    private int _readerCount;
     private volatile bool _isDiscarding;
 
     public bool IsFull => Volatile.Read(ref _count) >= MaxEvents;
@@ -32,25 +32,25 @@ internal sealed class GroupInbox(TimeSpan timeout)
     public void Add(GroupEvent groupEvent)
     {
         if (!_events.Writer.TryWrite(groupEvent)) return;
-        Interlocked.Add(ref _bytes, GroupReader.SizeOf(groupEvent));
+        Interlocked.Add(ref _bytes, GroupReader.EstimateSize(groupEvent));
         Interlocked.Increment(ref _count);
     }
 
     public void Complete(Exception? fault = null) => _events.Writer.TryComplete(fault);
 
-    public void BeginReading() => Interlocked.Increment(ref _readers);
+    public void BeginReading() => Interlocked.Increment(ref _readerCount);
 
-    public void EndReading() => Interlocked.Decrement(ref _readers);
+    public void EndReading() => Interlocked.Decrement(ref _readerCount);
 
-    public ValueTask<bool> WaitToTakeAsync(CancellationToken cancellation) =>
+    public ValueTask<bool> WaitForEventAsync(CancellationToken cancellation) =>
         _events.Reader.WaitToReadAsync(cancellation);
 
     /// <summary>Removes the next event. Returns null if there is none, or if the inbox has overflowed.</summary>
-    public GroupEvent? Take()
+    public GroupEvent? Dequeue()
     {
         // Check for overflow after the read: a concurrent discard may have dropped the previous event, leaving a gap.
         if (!_events.Reader.TryRead(out var groupEvent) || _isDiscarding) return null;
-        Interlocked.Add(ref _bytes, -GroupReader.SizeOf(groupEvent));
+        Interlocked.Add(ref _bytes, -GroupReader.EstimateSize(groupEvent));
         Interlocked.Decrement(ref _count);
         Wake();
         return groupEvent;
@@ -59,7 +59,7 @@ internal sealed class GroupInbox(TimeSpan timeout)
     /// <summary>Wakes the wait for room, after an event was removed or a send began to wait.</summary>
     public void Wake()
     {
-        if (Volatile.Read(ref _wake) is not null) Interlocked.Exchange(ref _wake, null)?.SetResult();
+        if (Volatile.Read(ref _wakeUp) is not null) Interlocked.Exchange(ref _wakeUp, null)?.SetResult();
     }
 
     /// <summary>Waits until the connection may be read again, which includes the case of an overflow.</summary>
@@ -67,15 +67,15 @@ internal sealed class GroupInbox(TimeSpan timeout)
     {
         while (true)
         {
-            var wake = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            Interlocked.Exchange(ref _wake, wake);
-            var isSending = sender.IsWaiting;
+            var wakeUp = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            Interlocked.Exchange(ref _wakeUp, wakeUp);
+            var isSending = sender.HasOpenRequests;
             if (!IsFull) return;
-            if (isSending && Volatile.Read(ref _bytes) < GroupPlace.MaxBytes) return;
+            if (isSending && Volatile.Read(ref _bytes) < GroupMembership.MaxQueuedBytes) return;
             var limit = isSending ? GetBlockedSendTimeout() : Timeout.InfiniteTimeSpan;
             try
             {
-                await wake.Task.WaitAsync(limit, ClientEnvironment.Time, cancellation).ConfigureAwait(false);
+                await wakeUp.Task.WaitAsync(limit, ClientEnvironment.Time, cancellation).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {
@@ -84,7 +84,7 @@ internal sealed class GroupInbox(TimeSpan timeout)
         }
     }
 
-    private TimeSpan GetBlockedSendTimeout() => Volatile.Read(ref _readers) > 0 ? timeout : TimeoutWithoutReader;
+    private TimeSpan GetBlockedSendTimeout() => Volatile.Read(ref _readerCount) > 0 ? timeout : TimeoutWithoutReader;
 
     private void Discard()
     {

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 internal static class GroupListing
 {
     /// <summary>Returns the number of members of each group, by name. The node sends the list in pages.</summary>
-    public static async Task<IReadOnlyDictionary<string, int>> NamesAsync(
+    public static async Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(
         INodeLink link, CancellationToken cancellation)
     {
         var groups = new SortedDictionary<string, int>(StringComparer.Ordinal);
@@ -14,7 +14,7 @@ internal static class GroupListing
         while (true)
         {
             using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
+            await connection.SendAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold response })
                 throw new NodeUnavailableException(connection.WhyUnanswered);
             foreach (var (name, members) in response.Groups) groups[name] = members;
@@ -23,14 +23,14 @@ internal static class GroupListing
         }
     }
 
-    public static async Task<IReadOnlyList<GroupMember>> MembersAsync(
+    public static async Task<IReadOnlyList<GroupMember>> ListMembersAsync(
         INodeLink link, string group, CancellationToken cancellation)
     {
         GroupNames.Validate(group);
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         // Subscribe as a listener. A long member list arrives in several events, and the view event marks its end.
-        var listen = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);
-        await connection.AskAsync(listen, cancellation).ConfigureAwait(false);
+        var listenRequest = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);
+        await connection.SendAsync(listenRequest, cancellation).ConfigureAwait(false);
         var reader = new GroupReader(group, skipsOwn: false);
         IReadOnlyList<GroupMember> members = [];
         while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)

@@ -13,18 +13,18 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// <summary>The approximate memory overhead in bytes of an event, or of each member that it lists.</summary>
     private const int Overhead = 256;
 
-    private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
-        .WithComparer(Comparer<GroupMember?>.Create((one, other) => Nullable.Compare(one?.Call, other?.Call)));
+    private static readonly ImmutableSortedSet<GroupMember> NoMembers = ImmutableSortedSet<GroupMember>.Empty
+        .WithComparer(Comparer<GroupMember?>.Create((left, right) => Nullable.Compare(left?.Call, right?.Call)));
 
     // The parts received so far of each sender's long message, and of the group's state.
-    private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
-    private readonly List<byte> _state = [];
+    private readonly Dictionary<ProgramCall, List<byte>> _partialMessages = [];
+    private readonly List<byte> _partialState = [];
 
     // The most recently expelled members. Messages that they sent earlier may still arrive.
     private readonly Queue<GroupMember> _expelled = [];
 
     // Immutable, so that events can share it. A copy for each change would cost quadratic time and memory.
-    private ImmutableSortedSet<GroupMember> _members = Nobody;
+    private ImmutableSortedSet<GroupMember> _members = NoMembers;
 
     // The events held back until the state arrives. Null unless a state transfer is in progress.
     private List<GroupEvent>? _heldEvents;
@@ -40,25 +40,25 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     public bool HasQuorum { get; private set; }
 
     /// <summary>Whether a state transfer is in progress.</summary>
-    public bool IsWaiting => _heldEvents is not null;
+    public bool IsAwaitingState => _heldEvents is not null;
 
     /// <summary>The member that was last asked for the state; null before that.</summary>
-    public GroupMember? Donor { get; private set; }
+    public GroupMember? StateDonor { get; private set; }
 
     /// <summary>The approximate size in bytes of the events that are held back for the state.</summary>
-    public long Backlog { get; private set; }
+    public long BacklogBytes { get; private set; }
 
     /// <summary>Processes one answer, and returns the events that can be delivered now.</summary>
     public IEnumerable<GroupEvent> Read(Message? answer)
     {
         if (answer is GroupStateTold response) return HandleStateTransfer(response);
-        var events = EventsOf(answer);
+        var events = ConvertToEvents(answer);
         if (_heldEvents is null) return events;
         // A reply is for this client alone, and changes no state of the group.
         foreach (var groupEvent in events.Where(groupEvent => groupEvent is not GroupReply))
         {
             _heldEvents.Add(groupEvent);
-            Backlog += SizeOf(groupEvent);
+            BacklogBytes += EstimateSize(groupEvent);
         }
 
         return events.OfType<GroupReply>();
@@ -71,12 +71,12 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     public void DropBacklog()
     {
         DrainHeldEvents();
-        _parts.Clear();
-        _state.Clear();
-        _state.TrimExcess();
+        _partialMessages.Clear();
+        _partialState.Clear();
+        _partialState.TrimExcess();
     }
 
-    public static long SizeOf(GroupEvent groupEvent) => Overhead + groupEvent switch
+    public static long EstimateSize(GroupEvent groupEvent) => Overhead + groupEvent switch
     {
         GroupMessage message => message.Content.Length,
         GroupMembers members => Overhead * (members.Joined.Count + members.Gone.Count),
@@ -84,14 +84,14 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         _ => 0,
     };
 
-    private IReadOnlyList<GroupEvent> EventsOf(Message? answer) => answer switch
+    private IReadOnlyList<GroupEvent> ConvertToEvents(Message? answer) => answer switch
     {
-        GroupChanged changed => [Change(changed)],
+        GroupChanged changed => [ApplyMemberChange(changed)],
         GroupSaid delivered => Receive(delivered.Messages),
-        MessageAbandoned abandoned => Forget(abandoned.From),
-        GroupViewEnds ends => [End(ends)],
+        MessageAbandoned abandoned => DropPartialMessage(abandoned.From),
+        GroupViewEnds ends => [ApplyViewEnd(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
-        GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
+        GroupAsked asked => [new GroupApplication(CreateMember(asked.Program))],
         GroupQuorumTold response => [ApplyQuorumChange(response)],
         _ => [],
     };
@@ -102,24 +102,24 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         return new GroupQuorumChanged(response.IsQuorate);
     }
 
-    private GroupEvent[] Forget(ProgramCall sender)
+    private GroupEvent[] DropPartialMessage(ProgramCall sender)
     {
-        _parts.Remove(sender);
+        _partialMessages.Remove(sender);
         return [];
     }
 
-    private GroupTransition End(GroupViewEnds ends)
+    private GroupTransition ApplyViewEnd(GroupViewEnds ends)
     {
         _endedView = ends.View;
         return new(ends.View, [.. _members.Where(member => ends.Together.Contains(member.Call.Node))]);
     }
 
-    private GroupMembers Change(GroupChanged changed)
+    private GroupMembers ApplyMemberChange(GroupChanged changed)
     {
-        var listed = _members.ToBuilder();
+        var members = _members.ToBuilder();
         var gone = new List<GoneMember>();
         foreach (var (id, reason) in changed.Gone)
-            if (Find(id) is { } member && listed.Remove(member))
+            if (FindMember(id) is { } member && members.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
         foreach (var (member, because) in gone)
             if (because == GoneBecause.Expelled)
@@ -127,20 +127,20 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         while (_expelled.Count > GroupChanged.MaxMembers) _expelled.Dequeue();
 
         var joined = new List<GroupMember>();
-        var met = new List<GroupMember>();
-        foreach (var each in changed.Joined)
+        var existingMembers = new List<GroupMember>();
+        foreach (var entry in changed.Joined)
         {
-            var member = MemberOf(each);
+            var member = CreateMember(entry);
             // A known member is listed again when it has changed its text, and replaces its old entry.
-            var isNew = !listed.Remove(member);
+            var isNew = !members.Remove(member);
             if (isNew) joined.Add(member);
-            if (isNew && each.WasThere) met.Add(member);
-            listed.Add(member);
-            if (isMember && !each.WasThere) Own ??= member;
+            if (isNew && entry.WasThere) existingMembers.Add(member);
+            members.Add(member);
+            if (isMember && !entry.WasThere) Own ??= member;
         }
 
-        _members = listed.ToImmutable();
-        return new GroupMembers(_members, joined, gone, changed.View) { Met = met };
+        _members = members.ToImmutable();
+        return new GroupMembers(_members, joined, gone, changed.View) { Met = existingMembers };
     }
 
     private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold response)
@@ -151,36 +151,36 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 return [new StateAsked(response.Member, response.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // Drop the messages held so far, because the state will include their effects.
-                var before = DrainHeldEvents().Where(groupEvent => groupEvent is not GroupMessage);
+                var earlierEvents = DrainHeldEvents().Where(groupEvent => groupEvent is not GroupMessage);
                 _heldEvents = [];
-                Donor = Find(response.Member);
-                _state.Clear();
-                return before;
+                StateDonor = FindMember(response.Member);
+                _partialState.Clear();
+                return earlierEvents;
             case GroupStateStep.Lost:
                 return DrainHeldEvents();
             default:
                 // The remaining steps carry a part of the state, or its last part.
-                _state.AddRange(response.Content.Bytes.Span);
+                _partialState.AddRange(response.Content.Bytes.Span);
                 if (response.Step == GroupStateStep.Part) return [];
-                return [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
+                return [new GroupState(_partialState.ToArray()), .. DrainHeldEvents()];
         }
     }
 
     private List<GroupEvent> DrainHeldEvents()
     {
-        var early = _heldEvents ?? [];
+        var held = _heldEvents ?? [];
         _heldEvents = null;
-        Backlog = 0;
-        return early;
+        BacklogBytes = 0;
+        return held;
     }
 
     private List<GroupEvent> Receive(IReadOnlyList<MessageTold> messages)
     {
-        var heard = new List<GroupEvent>(messages.Count);
+        var events = new List<GroupEvent>(messages.Count);
         for (var i = 0; i < messages.Count; i++)
             if (Receive(messages[i]) is { } message)
-                heard.Add(message);
-        return heard;
+                events.Add(message);
+        return events;
     }
 
     /// <summary>
@@ -191,34 +191,34 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     {
         var content = message.Content.Bytes;
         var isReply = message.About > 0;
-        if (isReply) return new GroupReply(message.About, MessageOf(message, content));
+        if (isReply) return new GroupReply(message.About, CreateMessage(message, content));
         if (skipsOwn && message.From == Own?.Call) return null;
-        if (message.IsRest && !_parts.ContainsKey(message.From)) return null;
-        if (!message.IsRest) _parts.Remove(message.From);
-        if (message.IsPart || _parts.ContainsKey(message.From))
+        if (message.IsRest && !_partialMessages.ContainsKey(message.From)) return null;
+        if (!message.IsRest) _partialMessages.Remove(message.From);
+        if (message.IsPart || _partialMessages.ContainsKey(message.From))
         {
-            if (!_parts.TryGetValue(message.From, out var parts))
+            if (!_partialMessages.TryGetValue(message.From, out var parts))
             {
                 parts = [];
-                _parts.Add(message.From, parts);
+                _partialMessages.Add(message.From, parts);
             }
 
             parts.AddRange(content.Span);
             if (message.IsPart) return null;
             content = parts.ToArray();
-            _parts.Remove(message.From);
+            _partialMessages.Remove(message.From);
         }
 
-        return MessageOf(message, content);
+        return CreateMessage(message, content);
     }
 
-    private GroupMessage MessageOf(MessageTold message, ReadOnlyMemory<byte> content)
+    private GroupMessage CreateMessage(MessageTold message, ReadOnlyMemory<byte> content)
     {
-        var member = Find(message.From);
+        var member = FindMember(message.From);
         return new GroupMessage(member, content)
         {
             Group = group,
-            Sender = member ?? StrangerOf(message.From, message.Outsider),
+            Sender = member ?? ResolveNonMember(message.From, message.Outsider),
             Number = message.Number,
             View = message.View,
             IsSafe = message.IsSafe,
@@ -231,7 +231,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// Finds a member by binary search. The set's own search would need a member object to be allocated for each
     /// message.
     /// </summary>
-    private GroupMember? Find(ProgramCall id)
+    private GroupMember? FindMember(ProgramCall id)
     {
         var low = 0;
         var high = _members.Count;
@@ -249,11 +249,11 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     }
 
     /// <summary>Describes a sender that is not a member: an outside client, or a recently expelled member.</summary>
-    private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null
+    private GroupMember? ResolveNonMember(ProgramCall id, Outsider? outsider) => outsider is null
         ? _expelled.FirstOrDefault(member => member.Call == id)
-        : MemberOf(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));
+        : CreateMember(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));
 
-    private static GroupMember MemberOf(MemberJoined joined) =>
+    private static GroupMember CreateMember(MemberJoined joined) =>
         new($"{joined.Id.Node.Index}.{joined.Id.Life}.{joined.Id.Number}", joined.Node, joined.Text)
         {
             Call = joined.Id, Process = joined.Process,

@@ -11,130 +11,132 @@ namespace Ocf.Client;
 /// Sends messages to a group. While the node is processing earlier requests, later messages accumulate and are batched
 /// into one request.
 /// </summary>
-internal sealed class GroupSender(GroupPlace place, string group, Action? onWaiting = null) : IThreadPoolWorkItem
+internal sealed class GroupSender(GroupMembership membership, string group, Action? onWaiting = null)
+    : IThreadPoolWorkItem
 {
     /// <summary>The maximum number of unanswered requests.</summary>
-    public const int MaxOpen = 32;
+    public const int MaxOpenRequests = 32;
 
     private const int MaxQueuedItems = 4096;
 
-    private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(MaxQueuedItems);
+    private readonly Channel<Item> _queue = System.Threading.Channels.Channel.CreateBounded<Item>(MaxQueuedItems);
 
     // The items of each unanswered request, by call number.
-    private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly GatheredFrame _frame = new();
-    private readonly int _overhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
-    private int _unanswered;
-    private bool _isDue;
+    private readonly ConcurrentDictionary<ulong, Item[]> _openRequests = new();
+    private readonly SemaphoreSlim _enqueueLock = new(1);
+    private readonly GroupFrameEncoder _frameEncoder = new();
+    private readonly int _itemOverhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
+    private int _openRequestCount;
+    private bool _isFlushScheduled;
     private bool _isWriting;
-    private bool _isOver;
+    private bool _hasEnded;
 
     // The id of the thread that is batching its sends and will flush them itself; zero for none.
-    private volatile int _gatherer;
+    private volatile int _batchingThreadId;
 
     /// <summary>Whether any request still waits for its answer.</summary>
-    public bool IsWaiting => Volatile.Read(ref _unanswered) > 0;
+    public bool HasOpenRequests => Volatile.Read(ref _openRequestCount) > 0;
 
-    private bool CanAsk => Volatile.Read(ref _unanswered) < MaxOpen && _waiting.Reader.Count > 0;
+    private bool CanSendRequest => Volatile.Read(ref _openRequestCount) < MaxOpenRequests && _queue.Reader.Count > 0;
 
     /// <summary>Sends a message, or another item of the given kind, such as a reply or an expulsion.</summary>
     /// <param name="content">The bytes to send.</param>
     /// <param name="kind">The kind of item. <see cref="GroupItemKind.Said"/> is an ordinary message.</param>
-    /// <param name="to">The client that an item other than a message is addressed to, or acts on.</param>
-    /// <param name="how">The delivery guarantee of a message.</param>
-    /// <param name="about">The number of the message or state request that this item answers.</param>
+    /// <param name="target">The client that an item other than a message is addressed to, or acts on.</param>
+    /// <param name="guarantee">The delivery guarantee of a message.</param>
+    /// <param name="inReplyTo">The number of the message or state request that this item answers.</param>
     /// <param name="key">The deduplication key of a message, if any.</param>
     public Task SendAsync(
-        ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
-        ulong about = 0, DeduplicationKey? key = null)
+        ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall target = default,
+        GroupSend guarantee = GroupSend.Agreed,
+        ulong inReplyTo = 0, DeduplicationKey? key = null)
     {
-        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var whole = new Item(content, done, kind, to, how, about, key);
+        var completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var whole = new Item(content, completion, kind, target, guarantee, inReplyTo, key);
         // Fast path: an async method would queue one more work item on the thread pool for each message.
-        if (content.Length > GroupItem.MaxContent || !_turn.Wait(0)) return SendInTurnAsync(whole);
-        var isTaken = _waiting.Writer.TryWrite(whole);
-        _turn.Release();
-        if (!isTaken) return SendInTurnAsync(whole);
-        FlushSoon();
-        return done.Task;
+        if (content.Length > GroupItem.MaxContent || !_enqueueLock.Wait(0)) return SendSlowAsync(whole);
+        var isQueued = _queue.Writer.TryWrite(whole);
+        _enqueueLock.Release();
+        if (!isQueued) return SendSlowAsync(whole);
+        ScheduleFlush();
+        return completion.Task;
     }
 
     /// <summary>The slow path of a send: splits a long item into parts, and waits for room in the queue.</summary>
-    private async Task SendInTurnAsync(Item whole)
+    private async Task SendSlowAsync(Item whole)
     {
         var content = whole.Content;
         // The parts of two long messages must not mix.
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _enqueueLock.WaitAsync().ConfigureAwait(false);
         try
         {
             while (content.Length > GroupItem.MaxContent)
             {
                 var part = content.Slice(0, GroupItem.MaxContent);
-                await AddAsync(whole with { Content = part, IsPart = true }).ConfigureAwait(false);
+                await EnqueueAsync(whole with { Content = part, IsPart = true }).ConfigureAwait(false);
                 content = content.Slice(GroupItem.MaxContent);
             }
 
-            await AddAsync(whole with { Content = content }).ConfigureAwait(false);
+            await EnqueueAsync(whole with { Content = content }).ConfigureAwait(false);
         }
         finally
         {
-            _turn.Release();
+            _enqueueLock.Release();
         }
 
-        await whole.Done.Task.ConfigureAwait(false);
+        await whole.Completion.Task.ConfigureAwait(false);
     }
 
     /// <summary>
     /// Makes the calling thread's sends wait for its <see cref="Flush"/>, instead of waking a pool thread. On a busy
     /// machine such a thread takes milliseconds to be scheduled for microseconds of work.
     /// </summary>
-    public void Gather() => _gatherer = Environment.CurrentManagedThreadId;
+    public void BeginBatch() => _batchingThreadId = Environment.CurrentManagedThreadId;
 
     /// <summary>Writes the queued items, as far as the node accepts more requests. Does not block.</summary>
     public void Flush()
     {
-        _gatherer = 0;
+        _batchingThreadId = 0;
         _ = WriteAsync();
     }
 
     void IThreadPoolWorkItem.Execute()
     {
-        Interlocked.Exchange(ref _isDue, false);
+        Interlocked.Exchange(ref _isFlushScheduled, false);
         _ = WriteAsync();
     }
 
     public void OnSendResult(ulong call, GroupOutcome outcome)
     {
-        if (!_open.TryRemove(call, out var items)) return;
-        Interlocked.Decrement(ref _unanswered);
-        if (CanAsk) FlushSoon();
+        if (!_openRequests.TryRemove(call, out var items)) return;
+        Interlocked.Decrement(ref _openRequestCount);
+        if (CanSendRequest) ScheduleFlush();
         foreach (var item in items)
-            if (outcome != GroupOutcome.Done) item.Done.TrySetException(FaultOf(outcome));
-            else if (!item.IsPart) item.Done.TrySetResult();
+            if (outcome != GroupOutcome.Done) item.Completion.TrySetException(CreateException(outcome));
+            else if (!item.IsPart) item.Completion.TrySetResult();
     }
 
     /// <summary>Fails all queued and unanswered items, because no more answers will come.</summary>
     public void End()
     {
-        Interlocked.Exchange(ref _isOver, true);
-        _waiting.Writer.TryComplete(Lost());
-        foreach (var items in _open.Values) Fail(items);
-        while (_waiting.Reader.TryRead(out var item)) Fail([item]);
+        Interlocked.Exchange(ref _hasEnded, true);
+        _queue.Writer.TryComplete(CreateLostException());
+        foreach (var items in _openRequests.Values) Fail(items);
+        while (_queue.Reader.TryRead(out var item)) Fail([item]);
     }
 
-    private NodeUnavailableException Lost() =>
-        new($"{place.Cause}the place in the group is lost; the message may have been delivered");
+    private NodeUnavailableException CreateLostException() =>
+        new($"{membership.ErrorPrefix}the place in the group is lost; the message may have been delivered");
 
     private void Fail(Item[] items)
     {
-        foreach (var item in items) item.Done.TrySetException(Lost());
+        foreach (var item in items) item.Completion.TrySetException(CreateLostException());
     }
 
-    private void FlushSoon()
+    private void ScheduleFlush()
     {
-        if (_gatherer == Environment.CurrentManagedThreadId) return;
-        var wasScheduled = Interlocked.Exchange(ref _isDue, true);
+        if (_batchingThreadId == Environment.CurrentManagedThreadId) return;
+        var wasScheduled = Interlocked.Exchange(ref _isFlushScheduled, true);
         if (!wasScheduled) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
@@ -144,34 +146,35 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// </summary>
     private async Task WriteAsync()
     {
-        while (CanAsk && !Interlocked.Exchange(ref _isWriting, true))
+        while (CanSendRequest && !Interlocked.Exchange(ref _isWriting, true))
         {
-            while (CanAsk && TakeRequest() is [_, ..] items)
+            while (CanSendRequest && DequeueBatch() is [_, ..] items)
             {
-                var isSent = await place.TryAskAsync((connection, call) => AskAsync(connection, call, items))
+                var isSent = await membership.TrySendRequestAsync(
+                    (connection, call) => WriteRequestAsync(connection, call, items))
                     .ConfigureAwait(false);
                 // If the membership has just ended, its cleanup may have missed these items.
-                if (!isSent || Volatile.Read(ref _isOver)) Fail(items);
+                if (!isSent || Volatile.Read(ref _hasEnded)) Fail(items);
             }
 
             Interlocked.Exchange(ref _isWriting, false);
         }
     }
 
-    private async ValueTask AddAsync(Item item)
+    private async ValueTask EnqueueAsync(Item item)
     {
         try
         {
-            await _waiting.Writer.WriteAsync(item).ConfigureAwait(false);
-            FlushSoon();
+            await _queue.Writer.WriteAsync(item).ConfigureAwait(false);
+            ScheduleFlush();
         }
-        catch (ChannelClosedException end)
+        catch (ChannelClosedException exception)
         {
-            throw new NodeUnavailableException(end.InnerException?.Message ?? "the client has left the group");
+            throw new NodeUnavailableException(exception.InnerException?.Message ?? "the client has left the group");
         }
     }
 
-    public static RefusalReason ReasonOf(GroupOutcome outcome) => outcome switch
+    public static RefusalReason ToRefusalReason(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.Busy or GroupOutcome.TimedOut => RefusalReason.TryAgain,
         GroupOutcome.NoQuorum => RefusalReason.TooFewVoters,
@@ -182,30 +185,31 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         _ => RefusalReason.Invalid,
     };
 
-    private Task AskAsync(Connection connection, ulong call, Item[] items)
+    private Task WriteRequestAsync(Connection connection, ulong call, Item[] items)
     {
-        _open[call] = items;
-        Interlocked.Increment(ref _unanswered);
+        _openRequests[call] = items;
+        Interlocked.Increment(ref _openRequestCount);
         onWaiting?.Invoke();
         // All items of a batch have the same kind and guarantee, and only the last can be a part of a long message.
-        var (content, _, kind, to, how, about, key, isPart) = items[^1];
+        var (content, _, kind, target, guarantee, inReplyTo, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
-            return connection.AskAsync(
-                new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about),
+            return connection.SendAsync(
+                new ActInGroup(group, membership.Call, kind, target, new(content.ToArray()), isPart, inReplyTo),
                 cancellation: default,
                 call);
-        var say = new SayInGroup(
-            group, place.Call, Messages: [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
-        if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Incarnation };
-        return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
+        var request = new SayInGroup(
+            group, membership.Call, Messages: [], guarantee.HasFlag(GroupSend.Safe), isPart,
+            guarantee.HasFlag(GroupSend.WithQuorum));
+        if (key is not null) request = request with { Once = key.Text, Node = key.Node, Life = key.Incarnation };
+        return connection.SendAsync(_frameEncoder.Encode(call, request, Array.ConvertAll(items, item => item.Content)));
     }
 
-    private static Exception FaultOf(GroupOutcome outcome) => outcome == GroupOutcome.Unknown
+    private static Exception CreateException(GroupOutcome outcome) => outcome == GroupOutcome.Unknown
         ? new OutcomeUnknownException(
             "it may have been delivered: the members have changed, or its key is repeated or of another incarnation")
-        : new RequestRefusedException(WhyNot(outcome)) { Reason = ReasonOf(outcome) };
+        : new RequestRefusedException(DescribeRefusal(outcome)) { Reason = ToRefusalReason(outcome) };
 
-    private static string WhyNot(GroupOutcome outcome) => outcome switch
+    private static string DescribeRefusal(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.Busy => "the node has too much under way, or the members have changed; try again",
         GroupOutcome.TimedOut => "the client has paused within a long message; try again",
@@ -218,17 +222,17 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// Dequeues as many items as fit into one message between nodes. A part of a long message ends the batch, and a
     /// message with a key is sent alone.
     /// </summary>
-    private Item[] TakeRequest()
+    private Item[] DequeueBatch()
     {
         var items = new List<Item>();
         var bytes = 0;
-        while (items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryPeek(out var next))
+        while (items.Count < SayInGroup.MaxMessages && _queue.Reader.TryPeek(out var next))
         {
-            bytes += _overhead + (int)next.Content.Length;
+            bytes += _itemOverhead + (int)next.Content.Length;
             var canJoinBatch = items.Count == 0
-                || (next.Kind == items[0].Kind && next.How == items[0].How && next.Key is null);
+                || (next.Kind == items[0].Kind && next.Guarantee == items[0].Guarantee && next.Key is null);
             if (!canJoinBatch) break;
-            if (bytes > ItemsOrdered.Length || !_waiting.Reader.TryRead(out var item)) break;
+            if (bytes > ItemsOrdered.Length || !_queue.Reader.TryRead(out var item)) break;
             items.Add(item);
             if (item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said) break;
         }
@@ -240,6 +244,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// A message or one part of it. A message fails if any part fails, and completes with its last part.
     /// </summary>
     private sealed record Item(
-        ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
-        ulong About, DeduplicationKey? Key, bool IsPart = false);
+        ReadOnlySequence<byte> Content, TaskCompletionSource Completion, GroupItemKind Kind, ProgramCall Target,
+        GroupSend Guarantee,
+        ulong InReplyTo, DeduplicationKey? Key, bool IsPart = false);
 }

@@ -25,17 +25,18 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
         [GroupSend.Safe] = GroupSend.Safe,
     };
 
-    private static readonly GroupSend Known = Levels.Keys.Aggregate(GroupSend.WithQuorum, (all, one) => all | one);
+    private static readonly GroupSend ValidFlags =
+        Levels.Keys.Aggregate(GroupSend.WithQuorum, (all, flag) => all | flag);
 
     /// <summary>Returns the flags with which a message is actually sent.</summary>
-    internal static GroupSend Serve(GroupSend how) => (how & ~Known) == 0
-        ? how & (GroupSend.Safe | GroupSend.WithQuorum)
-        : throw new NotSupportedException($"{how} is no level; there are {string.Join(", ", Levels.Keys)}");
+    internal static GroupSend GetEffectiveFlags(GroupSend requested) => (requested & ~ValidFlags) == 0
+        ? requested & (GroupSend.Safe | GroupSend.WithQuorum)
+        : throw new NotSupportedException($"{requested} is no level; there are {string.Join(", ", Levels.Keys)}");
 
     internal static async Task<GroupService> GetAsync(INodeLink link, CancellationToken cancellation)
     {
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
+        await connection.SendAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
         if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupServiceTold response })
             throw new NodeUnavailableException(connection.WhyUnanswered);
         return new GroupService(

@@ -23,33 +23,35 @@ public static class QuorumRule
 
         // A set of nodes is a bit mask, in which bit i stands for nodes[i]. So "all - set" is the complement of a set.
         var all = (1 << nodes.Count) - 1;
-        var acts = new bool[all + 1];
-        for (var set = 0; set <= all; set++) acts[set] = mayAct(NamesOf(set).ToHashSet());
-        var smallest = new List<IReadOnlyList<string>>();
+        var hasQuorum = new bool[all + 1];
+        for (var set = 0; set <= all; set++) hasQuorum[set] = mayAct(GetNames(set).ToHashSet());
+        var minimalSets = new List<IReadOnlyList<string>>();
         for (var set = 0; set <= all; set++)
         {
-            if (acts[set] && acts[all - set])
-                throw Fault($"{Text(set)} and {Text(all - set)} could act in two partitions at once; forbid one");
-            var isSmallest = acts[set];
+            if (hasQuorum[set] && hasQuorum[all - set])
+                throw InvalidRule(
+                    $"{Format(set)} and {Format(all - set)} could act in two partitions at once; forbid one");
+            var isMinimal = hasQuorum[set];
             // Remove each node of the set in turn. The loop clears the lowest set bit in each step.
-            for (var rest = set; rest > 0; rest &= rest - 1)
+            for (var remaining = set; remaining > 0; remaining &= remaining - 1)
             {
-                var fewer = set - (1 << BitOperations.TrailingZeroCount(rest));
-                if (acts[fewer] && !acts[set])
-                    throw Fault($"{Text(fewer)} may act and {Text(set)} may not; a further node must do no harm");
-                isSmallest &= !acts[fewer];
+                var subset = set - (1 << BitOperations.TrailingZeroCount(remaining));
+                if (hasQuorum[subset] && !hasQuorum[set])
+                    throw InvalidRule(
+                        $"{Format(subset)} may act and {Format(set)} may not; a further node must do no harm");
+                isMinimal &= !hasQuorum[subset];
             }
 
-            if (isSmallest) smallest.Add(NamesOf(set));
+            if (isMinimal) minimalSets.Add(GetNames(set));
         }
 
-        if (smallest.Count is > 0 and <= Groups.QuorumSets.MaxSets) return smallest;
-        throw Fault($"{smallest.Count} smallest sets of nodes may act; a group takes 1 to 64");
+        if (minimalSets.Count is > 0 and <= Groups.QuorumSets.MaxSets) return minimalSets;
+        throw InvalidRule($"{minimalSets.Count} smallest sets of nodes may act; a group takes 1 to 64");
 
-        string[] NamesOf(int set) => [.. nodes.Where((_, index) => (set >> index & 1) == 1)];
+        string[] GetNames(int set) => [.. nodes.Where((_, index) => (set >> index & 1) == 1)];
 
-        string Text(int set) => $"[{string.Join(", ", NamesOf(set))}]";
+        string Format(int set) => $"[{string.Join(", ", GetNames(set))}]";
 
-        static ArgumentException Fault(string what) => new($"by this quorum rule {what}");
+        static ArgumentException InvalidRule(string problem) => new($"by this quorum rule {problem}");
     }
 }

@@ -24,11 +24,12 @@ public sealed class ClusterHealth : IClusterHealth
     /// </exception>
     public HealthReporter Of(string? resource = null)
     {
-        var own = Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE");
-        resource ??= own ?? throw new InvalidOperationException("name the resource: no agent has started this program");
+        var agentResource = Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE");
+        resource ??= agentResource
+            ?? throw new InvalidOperationException("name the resource: no agent has started this program");
         // The agent's environment has the fencing token of its instance. Zero means whichever instance is running.
-        var given = resource == own ? Environment.GetEnvironmentVariable("OCF_TOKEN") : null;
-        var token = ulong.TryParse(given, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
+        var tokenText = resource == agentResource ? Environment.GetEnvironmentVariable("OCF_TOKEN") : null;
+        var token = ulong.TryParse(tokenText, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
         return Of(resource, token);
     }
 
@@ -50,7 +51,7 @@ public sealed class ClusterHealth : IClusterHealth
         string resource, bool follow = false, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new TraceResource(resource, follow), cancellation).ConfigureAwait(false);
+        await connection.SendAsync(new TraceResource(resource, follow), cancellation).ConfigureAwait(false);
         do
         {
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: ResourceTraced traced })

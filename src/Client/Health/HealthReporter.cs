@@ -53,8 +53,8 @@ public sealed class HealthReporter : IHealthReporter
     public async Task<bool> ReportAsync(
         ResourceHealth health, string reason = "", string evidence = "", CancellationToken cancellation = default)
     {
-        var report = new ReportHealth(_resource, _token, health, Cut(reason), Cut(evidence), _instance);
-        var result = await AskAsync(report, cancellation).ConfigureAwait(false);
+        var report = new ReportHealth(_resource, _token, health, Truncate(reason), Truncate(evidence), _instance);
+        var result = await SendReportAsync(report, cancellation).ConfigureAwait(false);
         return result.Outcome == HealthOutcome.Accepted;
     }
 
@@ -68,28 +68,28 @@ public sealed class HealthReporter : IHealthReporter
     public async Task<HealthReporter> PinAsync(CancellationToken cancellation = default)
     {
         // A report about instance zero only asks the node which instance is running.
-        var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, Reason: "", Evidence: "", Instance: 0);
-        var noted = await AskAsync(question, cancellation).ConfigureAwait(false);
-        return new HealthReporter(_link, _resource, _token, noted.Instance);
+        var query = new ReportHealth(_resource, _token, ResourceHealth.Ok, Reason: "", Evidence: "", Instance: 0);
+        var answer = await SendReportAsync(query, cancellation).ConfigureAwait(false);
+        return new HealthReporter(_link, _resource, _token, answer.Instance);
     }
 
     async Task<IHealthReporter> IHealthReporter.PinAsync(CancellationToken cancellation) =>
         await PinAsync(cancellation).ConfigureAwait(false);
 
-    private async Task<HealthNoted> AskAsync(ReportHealth report, CancellationToken cancellation)
+    private async Task<HealthNoted> SendReportAsync(ReportHealth report, CancellationToken cancellation)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(report, cancellation).ConfigureAwait(false);
-        if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: HealthNoted noted })
+        await connection.SendAsync(report, cancellation).ConfigureAwait(false);
+        if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: HealthNoted answer })
             throw new NodeUnavailableException(connection.WhyUnanswered);
-        return noted.Outcome switch
+        return answer.Outcome switch
         {
             HealthOutcome.NoSuchResource => throw new RequestRefusedException($"there is no resource '{_resource}'"),
             HealthOutcome.NotAllowed => throw new RequestRefusedException(
                 $"'{_resource}' takes no reports; give it 'watch: {{reports: true}}' in the cluster file"),
-            _ => noted,
+            _ => answer,
         };
     }
 
-    private static string Cut(string text) => text[..Math.Min(text.Length, TraceEntry.MaxLength)];
+    private static string Truncate(string text) => text[..Math.Min(text.Length, TraceEntry.MaxLength)];
 }

@@ -10,40 +10,40 @@ namespace Ocf.Client;
 public sealed class EventFeed : IDisposable
 {
     /// <summary>How long the end of a subscription waits for its cursor to move.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CursorTimeout = TimeSpan.FromSeconds(5);
 
     private readonly EventInbox _inbox;
-    private readonly ReadyPipe _ready = new();
+    private readonly ReadyPipe _readyPipe = new();
     private readonly CancellationTokenSource _ending = new();
     private Action<EventFeed, TopicEvent>? _handler;
 
     // For the latest event: the signal that the client has processed it, and the task that then advances the cursor.
-    private TaskCompletionSource? _done;
-    private Task _acknowledged = Task.CompletedTask;
+    private TaskCompletionSource? _processed;
+    private Task _cursorAdvance = Task.CompletedTask;
 
     // The event that waits for delivery, and the one that the client is processing.
     private TopicEvent? _pending;
-    private TopicEvent? _given;
+    private TopicEvent? _inProgress;
 
     // The error that ended the subscription. The client receives it in place of the next event.
     private Exception? _fault;
 
-    internal EventFeed(EventInbox inbox, TopicReading reading, Action<EventFeed, TopicEvent>? handler)
+    internal EventFeed(EventInbox inbox, TopicReading stream, Action<EventFeed, TopicEvent>? handler)
     {
         _inbox = inbox;
         _handler = handler;
         var ending = _ending.Token;
-        _ = Task.Run(() => FetchAsync(reading, ending), ending);
+        _ = Task.Run(() => FetchAsync(stream, ending), ending);
     }
 
     /// <summary>For poll and select only. It is readable exactly while an event or the final error waits.</summary>
-    public SafeHandle Descriptor => _ready.Descriptor;
+    public SafeHandle Descriptor => _readyPipe.Descriptor;
 
-    internal bool IsOver { get; private set; }
+    internal bool HasEnded { get; private set; }
 
     internal bool HasHandler => _handler is not null;
 
-    internal bool IsReady => !IsOver && (_pending is not null || _fault is not null);
+    internal bool IsReady => !HasEnded && (_pending is not null || _fault is not null);
 
     /// <summary>Replaces the handler, which must call <see cref="Done"/>, at once or later.</summary>
     /// <param name="handler">The new handler. If null, events wait for <see cref="Get"/> or a later handler.</param>
@@ -52,7 +52,7 @@ public sealed class EventFeed : IDisposable
     {
         lock (_inbox.Gate)
         {
-            ObjectDisposedException.ThrowIf(IsOver, this);
+            ObjectDisposedException.ThrowIf(HasEnded, this);
             var previous = _handler;
             _handler = handler;
             OnChanged();
@@ -69,16 +69,17 @@ public sealed class EventFeed : IDisposable
     /// </exception>
     public TopicEvent? Get(TimeSpan timeout)
     {
-        var begun = ClientEnvironment.Timestamp;
+        var startedAt = ClientEnvironment.Timestamp;
         lock (_inbox.Gate)
             while (true)
             {
-                ObjectDisposedException.ThrowIf(IsOver, this);
+                ObjectDisposedException.ThrowIf(HasEnded, this);
                 if (HasHandler) throw new InvalidOperationException("the events go to a handler; remove that first");
-                if (IsReady) return Take();
-                var rest = timeout < TimeSpan.Zero ? TimeSpan.MaxValue : timeout - ClientEnvironment.Since(begun);
-                if (rest <= TimeSpan.Zero) return null;
-                Monitor.Wait(_inbox.Gate, (int)Math.Min(Math.Ceiling(rest.TotalMilliseconds), int.MaxValue));
+                if (IsReady) return DequeueOrThrow();
+                var remaining =
+                    timeout < TimeSpan.Zero ? TimeSpan.MaxValue : timeout - ClientEnvironment.ElapsedSince(startedAt);
+                if (remaining <= TimeSpan.Zero) return null;
+                Monitor.Wait(_inbox.Gate, (int)Math.Min(Math.Ceiling(remaining.TotalMilliseconds), int.MaxValue));
             }
     }
 
@@ -90,10 +91,10 @@ public sealed class EventFeed : IDisposable
     {
         lock (_inbox.Gate)
         {
-            if (_given is null || !ReferenceEquals(given, _given))
+            if (_inProgress is null || !ReferenceEquals(given, _inProgress))
                 throw new ArgumentException("this is not the event that the subscription waits for", nameof(given));
-            _given = null;
-            _done?.SetResult();
+            _inProgress = null;
+            _processed?.SetResult();
         }
     }
 
@@ -104,19 +105,20 @@ public sealed class EventFeed : IDisposable
     /// </summary>
     public void Dispose()
     {
-        lock (_inbox.Handling)
+        lock (_inbox.HandlerLock)
         {
-            Task moving;
-            lock (_inbox.Gate) moving = _done is { Task.IsCompleted: true } ? _acknowledged : Task.CompletedTask;
-            Task.WaitAny([moving], Timeout);
+            Task cursorAdvance;
+            lock (_inbox.Gate)
+                cursorAdvance = _processed is { Task.IsCompleted: true } ? _cursorAdvance : Task.CompletedTask;
+            Task.WaitAny([cursorAdvance], CursorTimeout);
             lock (_inbox.Gate) End();
         }
     }
 
     /// <summary>Passes the next event to the handler. Returns false if there is no handler or no event.</summary>
-    internal bool Handle()
+    internal bool TryInvokeHandler()
     {
-        lock (_inbox.Handling)
+        lock (_inbox.HandlerLock)
         {
             Action<EventFeed, TopicEvent> handler;
             TopicEvent next;
@@ -124,7 +126,7 @@ public sealed class EventFeed : IDisposable
             {
                 if (_handler is null || !IsReady) return false;
                 handler = _handler;
-                next = Take();
+                next = DequeueOrThrow();
             }
 
             handler(this, next);
@@ -133,7 +135,7 @@ public sealed class EventFeed : IDisposable
     }
 
     /// <summary>Hands out the pending event. If there is none, ends the feed and throws its final error.</summary>
-    private TopicEvent Take()
+    private TopicEvent DequeueOrThrow()
     {
         if (_pending is not { } next)
         {
@@ -141,7 +143,7 @@ public sealed class EventFeed : IDisposable
             throw _fault ?? new UnreachableException();
         }
 
-        _given = next;
+        _inProgress = next;
         _pending = null;
         OnChanged();
         return next;
@@ -149,9 +151,9 @@ public sealed class EventFeed : IDisposable
 
     private void End()
     {
-        if (IsOver) return;
-        IsOver = true;
-        _ready.Dispose();
+        if (HasEnded) return;
+        HasEnded = true;
+        _readyPipe.Dispose();
         _inbox.OnChanged();
         // Cancel asynchronously, because the continuations must not run while the locks are held.
         _ = _ending.CancelAsync();
@@ -159,35 +161,35 @@ public sealed class EventFeed : IDisposable
 
     private void OnChanged()
     {
-        if (!IsOver) _ready.Set(IsReady);
+        if (!HasEnded) _readyPipe.Set(IsReady);
         _inbox.OnChanged();
     }
 
     /// <summary>Fetches one event at a time, each after the client has finished the previous one.</summary>
-    private async Task FetchAsync(TopicReading reading, CancellationToken ending)
+    private async Task FetchAsync(TopicReading stream, CancellationToken ending)
     {
         // The events end without an exception only when the node leaves the cluster.
         Exception fault = new NodeUnavailableException("this node leaves the cluster");
         try
         {
-            await foreach (var next in reading.Events.WithCancellation(ending).ConfigureAwait(false))
+            await foreach (var next in stream.Events.WithCancellation(ending).ConfigureAwait(false))
             {
-                var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-                var acknowledged = AcknowledgeAsync(done.Task, next);
+                var processed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                var cursorAdvance = AcknowledgeAsync(processed.Task, next);
                 lock (_inbox.Gate)
                 {
                     _pending = next;
-                    _done = done;
-                    _acknowledged = acknowledged;
+                    _processed = processed;
+                    _cursorAdvance = cursorAdvance;
                     OnChanged();
                 }
 
-                await acknowledged.ConfigureAwait(false);
+                await cursorAdvance.ConfigureAwait(false);
             }
         }
-        catch (Exception other)
+        catch (Exception exception)
         {
-            fault = other;
+            fault = exception;
         }
 
         lock (_inbox.Gate)
@@ -196,10 +198,10 @@ public sealed class EventFeed : IDisposable
             OnChanged();
         }
 
-        async Task AcknowledgeAsync(Task done, TopicEvent given)
+        async Task AcknowledgeAsync(Task processed, TopicEvent topicEvent)
         {
-            await done.WaitAsync(ending).ConfigureAwait(false);
-            await reading.Acknowledge(given, ending).ConfigureAwait(false);
+            await processed.WaitAsync(ending).ConfigureAwait(false);
+            await stream.Acknowledge(topicEvent, ending).ConfigureAwait(false);
         }
     }
 }

@@ -11,20 +11,20 @@ namespace Ocf.Client;
 public sealed class EventInbox(Cluster cluster) : IDisposable
 {
     private readonly List<EventFeed> _feeds = [];
-    private readonly ReadyPipe _ready = new();
+    private readonly ReadyPipe _readyPipe = new();
     private bool _isDisposed;
 
     /// <summary>The newest protocol level that this library supports. The node is not contacted.</summary>
     public static int Version => ProtocolLevel.Newest;
 
     /// <summary>For poll and select only: it is readable exactly while <see cref="HandlePending"/> has work.</summary>
-    public SafeHandle Descriptor => _ready.Descriptor;
+    public SafeHandle Descriptor => _readyPipe.Descriptor;
 
     /// <summary>Guards this inbox and its feeds, and is pulsed with each change.</summary>
     internal object Gate { get; } = new();
 
     /// <summary>Held while a handler runs. It must be acquired before the <see cref="Gate"/>.</summary>
-    internal Lock Handling { get; } = new();
+    internal Lock HandlerLock { get; } = new();
 
     /// <summary>Subscribes to a topic. Every event that is published after the task completes is received.</summary>
     /// <param name="topic">The name of the topic.</param>
@@ -36,7 +36,7 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
         string topic, Action<EventFeed, TopicEvent>? handler = null, Subscription? wanted = null,
         CancellationToken cancellation = default)
     {
-        var events = await cluster.Topic(topic).BeginAsync(wanted ?? new(), cancellation).ConfigureAwait(false);
+        var events = await cluster.Topic(topic).SubscribeAsync(wanted ?? new(), cancellation).ConfigureAwait(false);
         lock (Gate)
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
@@ -54,7 +54,7 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
         lock (Gate) feeds = [.. _feeds];
         var handled = 0;
         foreach (var feed in feeds)
-            if (feed.Handle())
+            if (feed.TryInvokeHandler())
                 handled++;
         return handled;
     }
@@ -72,7 +72,7 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
     /// <summary>Ends all subscriptions, as <see cref="EventFeed.Dispose"/> does.</summary>
     public void Dispose()
     {
-        lock (Handling)
+        lock (HandlerLock)
         {
             EventFeed[] feeds;
             lock (Gate)
@@ -82,15 +82,15 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
             }
             // Dispose outside the gate: a feed may wait for its cursor to advance, which needs the gate.
             foreach (var feed in feeds) feed.Dispose();
-            lock (Gate) _ready.Dispose();
+            lock (Gate) _readyPipe.Dispose();
         }
     }
 
     /// <summary>Updates the inbox after a feed has changed. The caller holds the <see cref="Gate"/>.</summary>
     internal void OnChanged()
     {
-        _feeds.RemoveAll(feed => feed.IsOver);
-        if (!_isDisposed) _ready.Set(_feeds.Exists(feed => feed is { HasHandler: true, IsReady: true }));
+        _feeds.RemoveAll(feed => feed.HasEnded);
+        if (!_isDisposed) _readyPipe.Set(_feeds.Exists(feed => feed is { HasHandler: true, IsReady: true }));
         Monitor.PulseAll(Gate);
     }
 

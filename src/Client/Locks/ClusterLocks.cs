@@ -9,18 +9,18 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterLocks : LockScope, IClusterLocks
 {
-    private readonly SemaphoreSlim _connecting = new(1);
-    private LockLine? _line;
+    private readonly SemaphoreSlim _connectLock = new(1);
+    private LockConnection? _connection;
 
-    internal ClusterLocks(INodeLink link, ElectionLines lines)
+    internal ClusterLocks(INodeLink link, HoldConnectionPool holdConnections)
     {
         Link = link;
-        Lines = lines;
+        HoldConnections = holdConnections;
     }
 
     private protected override INodeLink Link { get; }
 
-    private protected override ElectionLines Lines { get; }
+    private protected override HoldConnectionPool HoldConnections { get; }
 
     /// <summary>Opens a lockspace, and creates it if no client has it open.</summary>
     /// <param name="name">1 to 64 bytes.</param>
@@ -61,16 +61,16 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     /// <summary>Lists the locks that a filter selects. Each node reports up to 64 locks of one name.</summary>
     public async Task<LockList> FindAsync(LockFilter filter, CancellationToken cancellation = default)
     {
-        var all = new List<LockEntry>();
+        var entries = new List<LockEntry>();
         using var connection = await Link.ConnectAsync(cancellation).ConfigureAwait(false);
         var after = "";
         while (true)
         {
-            await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
+            await connection.SendAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed response })
                 throw new NodeUnavailableException(connection.WhyUnanswered);
-            all.AddRange(response.Locks.Select(LockEntry.Of));
-            if (!response.IsMore) return new LockList(all, response.AwaitedNodes, response.IsTooEarly);
+            entries.AddRange(response.Locks.Select(LockEntry.FromReport));
+            if (!response.IsMore) return new LockList(entries, response.AwaitedNodes, response.IsTooEarly);
             after = response.Locks[^1].Key;
         }
     }
@@ -83,45 +83,45 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         string name, bool asAdministrator, CancellationToken cancellation) =>
         await TryOpenSpaceAsync(name, asAdministrator, cancellation).ConfigureAwait(false);
 
-    private protected override ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation)
+    private protected override ValueTask<LockConnection> ConnectAsync(TimeSpan wait, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        if (_line is { } line && line.TryUse()) return new(line);
+        if (_connection is { } connection && connection.TryKeepOpen()) return new(connection);
         var node = Link.Node;
-        var limit = wait == Timeout.InfiniteTimeSpan ? node.WaitLimit : node.LimitOfTry(wait);
+        var limit = wait == Timeout.InfiniteTimeSpan ? node.WaitLimit : node.GetConnectLimit(wait);
         return new(node.RetryAsync(ConnectOnceAsync, limit, cancellation));
     }
 
     /// <summary>Reuses the shared connection, or opens a new one if it has closed.</summary>
-    private async Task<LockLine> ConnectOnceAsync(CancellationToken cancellation)
+    private async Task<LockConnection> ConnectOnceAsync(CancellationToken cancellation)
     {
-        await _connecting.WaitAsync(cancellation).ConfigureAwait(false);
+        await _connectLock.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
-            if (_line?.TryUse() == true) return _line;
+            if (_connection?.TryKeepOpen() == true) return _connection;
             var connection = await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             connection.LendReader();
-            _line = new LockLine(connection);
-            return _line;
+            _connection = new LockConnection(connection);
+            return _connection;
         }
         finally
         {
-            _connecting.Release();
+            _connectLock.Release();
         }
     }
 
     /// <summary>Opens a lockspace, retrying until that succeeds. Returns null if the lockspace is not found.</summary>
-    private async Task<Lockspace?> OpenAsync(OpenLockspace open, CancellationToken cancellation)
+    private async Task<Lockspace?> OpenAsync(OpenLockspace request, CancellationToken cancellation)
     {
-        TextLimit.Check(open.Name, LockLimits.Space, "the name of a lockspace", "name");
+        TextLimit.Check(request.Name, LockLimits.Space, "the name of a lockspace", "name");
         while (true)
         {
-            var line = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
-            var hold = new LockHold(line, open.Name, LockOptions.Default);
-            var outcome = await hold.AcquireAsync(open, cancellation).ConfigureAwait(false);
-            if (outcome == LockOutcome.Granted) return new Lockspace(Link, Lines, hold);
+            var connection = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
+            var hold = new LockHold(connection, request.Name, LockOptions.Default);
+            var outcome = await hold.AcquireAsync(request, cancellation).ConfigureAwait(false);
+            if (outcome == LockOutcome.Granted) return new Lockspace(Link, HoldConnections, hold);
             if (outcome == LockOutcome.NotFound) return null;
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 }

@@ -4,7 +4,7 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>Implements a distributed semaphore. Each permit is a <see cref="Hold"/>.</summary>
-internal sealed class ClusterSemaphore(ElectionLines lines, string name, int limit) : IClusterSemaphore
+internal sealed class ClusterSemaphore(HoldConnectionPool connections, string name, int limit) : IClusterSemaphore
 {
     /// <summary>
     /// The timeout of a try without a wait. Even a free permit needs a commit, so the cluster must be given some time.
@@ -13,10 +13,10 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
 
     public async Task<IHold> AcquireAsync(CancellationToken cancellation = default)
     {
-        for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
+        for (var backoff = TimeSpan.Zero; ; backoff = NodeConnector.NextRetryDelay(backoff))
         {
-            await ClientEnvironment.DelayAsync(pause, cancellation).ConfigureAwait(false);
-            var hold = await Hold.TryPermitAsync(lines, NewRequest(), waited: default, cancellation)
+            await ClientEnvironment.DelayAsync(backoff, cancellation).ConfigureAwait(false);
+            var hold = await Hold.TryAcquirePermitAsync(connections, NewRequest(), queueTimeout: default, cancellation)
                 .ConfigureAwait(false);
             if (hold is not null) return hold;
         }
@@ -27,26 +27,27 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
         ArgumentOutOfRangeException.ThrowIfLessThan(wait, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(wait, TakeLock.MaxPatience);
         // The first timeout ends the wait for other clients. The second also ends the wait for the cluster's answer.
-        using var waited = new CancellationTokenSource(wait, ClientEnvironment.Time);
-        using var over = ClientEnvironment.CreateLinkedSource(cancellation);
-        over.CancelAfter(wait == TimeSpan.Zero ? CommitTimeout : wait + LockScope.Overtime);
+        using var queueTimeout = new CancellationTokenSource(wait, ClientEnvironment.Time);
+        using var overallTimeout = ClientEnvironment.CreateLinkedSource(cancellation);
+        overallTimeout.CancelAfter(wait == TimeSpan.Zero ? CommitTimeout : wait + LockScope.TimeoutMargin);
         try
         {
-            for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
+            for (var backoff = TimeSpan.Zero; ; backoff = NodeConnector.NextRetryDelay(backoff))
             {
-                await ClientEnvironment.DelayAsync(pause, over.Token).ConfigureAwait(false);
-                var hold = await Hold.TryPermitAsync(lines, NewRequest(), waited.Token, over.Token)
+                await ClientEnvironment.DelayAsync(backoff, overallTimeout.Token).ConfigureAwait(false);
+                var hold = await Hold.TryAcquirePermitAsync(
+                    connections, NewRequest(), queueTimeout.Token, overallTimeout.Token)
                     .ConfigureAwait(false);
-                if (hold is not null || waited.IsCancellationRequested) return hold;
+                if (hold is not null || queueTimeout.IsCancellationRequested) return hold;
             }
         }
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
             // Connect once more to surface the error, so that a wrong socket path does not look like a busy semaphore.
-            if (!lines.Link.Node.IsKnown)
+            if (!connections.Link.Node.IsNodeKnown)
             {
-                var connection = await lines.Link.ConnectAsync(cancellation).ConfigureAwait(false);
+                var connection = await connections.Link.ConnectAsync(cancellation).ConfigureAwait(false);
                 connection.Dispose();
             }
 
@@ -55,5 +56,5 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
     }
 
     private HoldPermit NewRequest() => new(
-        name, limit, ClientEnvironment.NewNumber(), LockOptions.Default.Program);
+        name, limit, ClientEnvironment.NewRandomNumber(), LockOptions.Default.Program);
 }

@@ -14,10 +14,10 @@ public sealed class Hold : IHold
     /// Limits the wait for a release. Without quorum the release is not committed, and that must not block a client's
     /// exit.
     /// </summary>
-    private static readonly TimeSpan ResignationTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReleaseTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly ElectionLines _lines;
-    private readonly LockLine _line;
+    private readonly HoldConnectionPool _pool;
+    private readonly LockConnection _connection;
     private readonly string _key;
     private readonly CancellationTokenSource _lost;
 
@@ -32,15 +32,15 @@ public sealed class Hold : IHold
     private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _call;
     private bool _isDisposed;
-    private Task _renewing = Task.CompletedTask;
-    private Func<Task>? _giveBack;
+    private Task _renewalLoop = Task.CompletedTask;
+    private Func<Task>? _removeEntries;
 
-    private Hold(ElectionLines lines, LockLine line, string key)
+    private Hold(HoldConnectionPool pool, LockConnection connection, string key)
     {
-        _lines = lines;
-        _line = line;
+        _pool = pool;
+        _connection = connection;
         _key = key;
-        _lost = new(Timeout.InfiniteTimeSpan, lines.Link.Time);
+        _lost = new(Timeout.InfiniteTimeSpan, pool.Link.Time);
     }
 
     /// <summary>
@@ -56,7 +56,7 @@ public sealed class Hold : IHold
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
-    internal LockLine Line => _line;
+    internal LockConnection LockConnection => _connection;
 
     /// <summary>When its lease runs out, as <see cref="Environment.TickCount64"/>; null without a lease.</summary>
     internal long? ValidUntil { get; private set; }
@@ -73,7 +73,7 @@ public sealed class Hold : IHold
         {
             // The first disposal stops a worker, which may dispose again. That must not return while reads still show
             // this leader.
-            await _ended.Task.WaitAsync(ResignationTimeout, ClientEnvironment.Time)
+            await _ended.Task.WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return;
         }
@@ -81,47 +81,49 @@ public sealed class Hold : IHold
         var wasHeld = Token > 0 && !_lost.IsCancellationRequested;
         await ClientEnvironment.WatchCallbacks(_lost.CancelAsync())
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await EndAsync(wasHeld).WaitAsync(ResignationTimeout, ClientEnvironment.Time)
+        await EndAsync(wasHeld).WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _ended.SetResult();
     }
 
     /// <summary>Attaches the renewal of a lease to this hold.</summary>
-    /// <param name="renewing">Ends when the hold is lost.</param>
-    /// <param name="giveBack">
+    /// <param name="renewalLoop">Ends when the hold is lost.</param>
+    /// <param name="removeEntries">
     /// Removes the entries that would remain in the replicated state after the connection ends.
     /// </param>
-    internal Hold With(Task renewing, Func<Task> giveBack)
+    internal Hold WithLease(Task renewalLoop, Func<Task> removeEntries)
     {
-        _renewing = renewing;
-        _giveBack = giveBack;
+        _renewalLoop = renewalLoop;
+        _removeEntries = removeEntries;
         return this;
     }
 
     /// <summary>Sets the time after which the hold counts as lost, replacing any earlier limit.</summary>
-    internal void LoseAfter(TimeSpan rest)
+    internal void SetExpiry(TimeSpan remaining)
     {
-        _lost.CancelAfter(rest);
-        ValidUntil = Environment.TickCount64 + (long)rest.TotalMilliseconds;
+        _lost.CancelAfter(remaining);
+        ValidUntil = Environment.TickCount64 + (long)remaining.TotalMilliseconds;
         Renewed?.Invoke();
     }
 
     /// <summary>Acquires a leadership or an ephemeral entry, retrying until it is granted or refused.</summary>
-    internal static async Task<Hold> AcquireAsync(ElectionLines lines, HoldEntry entry, CancellationToken cancellation)
+    internal static async Task<Hold> AcquireAsync(
+        HoldConnectionPool pool, HoldEntry entry, CancellationToken cancellation)
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
         TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
         var mayBeLeftover = !entry.IsExclusive;
-        for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
+        for (var backoff = TimeSpan.Zero; ; backoff = NodeConnector.NextRetryDelay(backoff))
         {
-            await ClientEnvironment.DelayAsync(pause, cancellation).ConfigureAwait(false);
-            var line = await lines.ReserveAsync(cancellation).ConfigureAwait(false);
-            var hold = new Hold(lines, line, entry.Key);
+            await ClientEnvironment.DelayAsync(backoff, cancellation).ConfigureAwait(false);
+            var connection = await pool.ReserveAsync(cancellation).ConfigureAwait(false);
+            var hold = new Hold(pool, connection, entry.Key);
             try
             {
                 // A failed attempt is retried: a candidate is dropped from the queue while its node is out of the
                 // view, or if the queue is full.
-                if (await hold.TryAcquireAsync(entry, waited: default, cancellation).ConfigureAwait(false)) return hold;
+                if (await hold.TryAcquireAsync(entry, queueTimeout: default, cancellation).ConfigureAwait(false))
+                    return hold;
             }
             catch (RequestRefusedException) when (mayBeLeftover)
             {
@@ -132,21 +134,21 @@ public sealed class Hold : IHold
     }
 
     /// <summary>Requests a semaphore permit.</summary>
-    /// <param name="lines">Provides the connection.</param>
+    /// <param name="pool">Provides the connection.</param>
     /// <param name="permit">The request.</param>
-    /// <param name="waited">Ends the wait for other clients, but not the wait for the first answer.</param>
+    /// <param name="queueTimeout">Ends the wait for other clients, but not the wait for the first answer.</param>
     /// <param name="cancellation">Ends any wait.</param>
     /// <returns>Null if the wait ended, or if the request was dropped from the queue or never entered it.</returns>
-    internal static async Task<Hold?> TryPermitAsync(
-        ElectionLines lines, HoldPermit permit, CancellationToken waited, CancellationToken cancellation)
+    internal static async Task<Hold?> TryAcquirePermitAsync(
+        HoldConnectionPool pool, HoldPermit permit, CancellationToken queueTimeout, CancellationToken cancellation)
     {
-        var line = await lines.ReserveAsync(cancellation).ConfigureAwait(false);
-        var hold = new Hold(lines, line, permit.Key);
-        return await hold.TryAcquireAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
+        var connection = await pool.ReserveAsync(cancellation).ConfigureAwait(false);
+        var hold = new Hold(pool, connection, permit.Key);
+        return await hold.TryAcquireAsync(permit, queueTimeout, cancellation).ConfigureAwait(false) ? hold : null;
     }
 
     /// <summary>Returns why a request has failed permanently, or null if a retry may succeed.</summary>
-    private static string? RefusalOf(ClientRequest request, StateOutcome outcome) => outcome switch
+    private static string? GetPermanentRefusal(ClientRequest request, StateOutcome outcome) => outcome switch
     {
         StateOutcome.Held => "it exists already",
         StateOutcome.Invalid => "a key must not be empty, local or read-only",
@@ -155,16 +157,17 @@ public sealed class Hold : IHold
     };
 
     private async Task<bool> TryAcquireAsync(
-        ClientRequest request, CancellationToken waited, CancellationToken cancellation)
+        ClientRequest request, CancellationToken queueTimeout, CancellationToken cancellation)
     {
         try
         {
-            _call = (await _line.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
-            if (waited.CanBeCanceled && await TryGiveUpAsync(waited, cancellation).ConfigureAwait(false)) return false;
+            _call = (await _connection.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
+            if (queueTimeout.CanBeCanceled
+                && await WithdrawOnTimeoutAsync(queueTimeout, cancellation).ConfigureAwait(false)) return false;
             var decision = await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false);
-            var answer = Connection.Accept(decision)?.Answer;
+            var answer = Connection.EnsureAccepted(decision)?.Answer;
             if (answer is HoldTold { State: HoldState.Ended } response
-                && RefusalOf(request, response.Outcome) is { } why)
+                && GetPermanentRefusal(request, response.Outcome) is { } why)
                 throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;
@@ -180,10 +183,10 @@ public sealed class Hold : IHold
     /// next try fail.
     /// </summary>
     /// <returns>False if the request was decided in time.</returns>
-    private async Task<bool> TryGiveUpAsync(CancellationToken waited, CancellationToken cancellation)
+    private async Task<bool> WithdrawOnTimeoutAsync(CancellationToken queueTimeout, CancellationToken cancellation)
     {
         await Task.WhenAny(_queued.Task, _decided.Task).WaitAsync(cancellation).ConfigureAwait(false);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(waited, cancellation);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(queueTimeout, cancellation);
         await ((Task)_decided.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_decided.Task.IsCompleted) return false;
         _isDisposed = true;
@@ -209,29 +212,31 @@ public sealed class Hold : IHold
     /// <param name="wasHeld">Whether this hold has an entry in the replicated state, whose removal is awaited.</param>
     private async Task EndAsync(bool wasHeld)
     {
-        if (wasHeld && _giveBack is not null) await _giveBack().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _line.EndAsync(_call).ConfigureAwait(false);
-        if (wasHeld) await UntilGoneAsync().ConfigureAwait(false);
-        _lines.Return(_line);
-        await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (wasHeld && _removeEntries is not null)
+            await _removeEntries().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _connection.EndCallAsync(_call).ConfigureAwait(false);
+        if (wasHeld) await WaitForEntryRemovalAsync().ConfigureAwait(false);
+        _pool.Return(_connection);
+        await _renewalLoop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>
     /// Waits until this hold's entry is gone from the local node's state, which means that the release is committed. A
     /// request that only waited for a permit has no token, and is identified by its key.
     /// </summary>
-    private async Task UntilGoneAsync()
+    private async Task WaitForEntryRemovalAsync()
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var request = new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0);
-        var watch = await _line.AskAsync(request, OnStateChanged).ConfigureAwait(false);
+        var watch = await _connection.AskAsync(request, OnStateChanged).ConfigureAwait(false);
         await gone.Task.ConfigureAwait(false);
-        await _line.EndAsync(watch.Number).ConfigureAwait(false);
+        await _connection.EndCallAsync(watch.Number).ConfigureAwait(false);
 
         void OnStateChanged(ClientTold? response)
         {
             // Any other answer means that the watch has ended. The token is the revision that created the entry.
-            if (response?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
+            if (response?.Answer is not StateTold state
+                || state.Entries.All(entry => Token > 0 && entry.Created != Token))
                 gone.TrySetResult();
         }
     }

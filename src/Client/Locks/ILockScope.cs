@@ -25,5 +25,5 @@ public interface ILockScope
         string name = "", string node = "", string program = "", CancellationToken cancellation = default);
 
     /// <inheritdoc cref="LockScope.Semaphore"/>
-    IClusterSemaphore Semaphore(string name, int limit) => throw LaterMember.MissingIn(this);
+    IClusterSemaphore Semaphore(string name, int limit) => throw ApiCompatibility.NotImplementedBy(this);
 }

@@ -9,9 +9,9 @@ namespace Ocf.Client;
 /// this object is disposed. Otherwise the node would revoke the lock and the next holder would get it a moment later,
 /// which is too soon for a running command to shut down cleanly. It shares the connection of the lock.
 /// </summary>
-internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
+internal sealed class LeaveNotice(LockConnection connection) : IAsyncDisposable
 {
-    private readonly Channel<LeaveStepTold> _steps = Channel.CreateUnbounded<LeaveStepTold>();
+    private readonly Channel<LeaveStepTold> _validationSteps = Channel.CreateUnbounded<LeaveStepTold>();
     private readonly CancellationTokenSource _leaving = new();
     private ulong _call;
 
@@ -21,18 +21,18 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
     /// <summary>
     /// Starts watching. Completes once <see cref="Leaving"/> reflects the current step, or the connection has ended.
     /// </summary>
-    public async Task BeginAsync(string program, CancellationToken cancellation)
+    public async Task StartAsync(string program, CancellationToken cancellation)
     {
-        var call = await line.AskAsync(new WatchLeave(program), OnLeaveStep).ConfigureAwait(false);
+        var call = await connection.AskAsync(new WatchLeave(program), OnLeaveStep).ConfigureAwait(false);
         _call = call.Number;
-        _ = AgreeAsync();
-        await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _ = ApproveValidationStepsAsync();
+        await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public ValueTask DisposeAsync()
     {
-        _steps.Writer.TryComplete();
-        return line.EndAsync(_call);
+        _validationSteps.Writer.TryComplete();
+        return connection.EndCallAsync(_call);
     }
 
     private void OnLeaveStep(ClientTold? response)
@@ -40,13 +40,13 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
         if (response?.Answer is not LeaveStepTold step) return;
         if (step.Step is LeaveStep.Start or LeaveStep.Completed)
             _ = ClientEnvironment.WatchCallbacks(_leaving.CancelAsync());
-        if (step.Step == LeaveStep.Validate) _steps.Writer.TryWrite(step);
+        if (step.Step == LeaveStep.Validate) _validationSteps.Writer.TryWrite(step);
     }
 
     /// <summary>Approves each validation step, so that this client never vetoes the leave.</summary>
-    private async Task AgreeAsync()
+    private async Task ApproveValidationStepsAsync()
     {
-        await foreach (var step in _steps.Reader.ReadAllAsync().ConfigureAwait(false))
-            await line.AskAsync(new FinishLeaveStep(_call, step.Number, Veto: "")).ConfigureAwait(false);
+        await foreach (var step in _validationSteps.Reader.ReadAllAsync().ConfigureAwait(false))
+            await connection.AskAsync(new FinishLeaveStep(_call, step.Number, Veto: "")).ConfigureAwait(false);
     }
 }

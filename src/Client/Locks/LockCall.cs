@@ -4,12 +4,12 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// An open request on a <see cref="LockLine"/>. The requester awaits its first answer, and an optional listener
+/// An open request on a <see cref="LockConnection"/>. The requester awaits its first answer, and an optional listener
 /// receives every answer.
 /// </summary>
 internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
 {
-    private readonly TaskCompletionSource<ClientTold?> _first = new();
+    private readonly TaskCompletionSource<ClientTold?> _firstAnswer = new();
     private bool _isAnswered;
 
     public ulong Number => number;
@@ -18,21 +18,21 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     /// Whether the request is new in this release. An older node cannot decode it, and refuses it without its call
     /// number.
     /// </summary>
-    public bool IsOfThisRelease { get; init; }
+    public bool IsUnknownToOlderNodes { get; init; }
 
     /// <summary>The first answer; null if the connection ends before it.</summary>
-    public Task<ClientTold?> First => _first.Task;
+    public Task<ClientTold?> FirstAnswer => _firstAnswer.Task;
 
     /// <summary>Returns the outcome in an answer, or <see cref="LockOutcome.Lost"/> if there is no answer.</summary>
     /// <param name="response">The answer.</param>
     /// <param name="name">The name of the lock or lockspace, for error messages.</param>
     /// <exception cref="Exception">The outcome is an error for every kind of request, such as a deadlock.</exception>
-    public static LockOutcome OutcomeOf(ClientTold? response, string name)
+    public static LockOutcome GetOutcomeOrThrow(ClientTold? response, string name)
     {
         if (response is null or { Status: ClientStatus.Lost }) return LockOutcome.Lost;
         if (response.Answer is not LockTold answer)
             throw new RequestRefusedException(response.Why) { IsForbidden = response.Status == ClientStatus.Forbidden };
-        var why = answer.Outcome switch
+        var refusal = answer.Outcome switch
         {
             LockOutcome.Deadlock =>
                 throw new DeadlockException($"'{name}' and other locks would wait for each other for ever"),
@@ -47,7 +47,7 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
             LockOutcome.Forbidden => "the lockspace is restricted to clients that open it as administrators",
             _ => null,
         };
-        return why is null ? answer.Outcome : throw new RequestRefusedException($"'{name}': {why}");
+        return refusal is null ? answer.Outcome : throw new RequestRefusedException($"'{name}': {refusal}");
     }
 
     /// <summary>Passes an answer to the listener.</summary>
@@ -61,7 +61,7 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     }
 
     /// <summary>Completes the call, which runs the waiting client's continuation on this thread.</summary>
-    public void Complete(ClientTold? response) => _first.SetResult(response);
+    public void Complete(ClientTold? response) => _firstAnswer.SetResult(response);
 
     /// <summary>Completes the call with null, because the connection has ended.</summary>
     public void Abort()

@@ -60,21 +60,22 @@ public sealed record LockEntry(
         return modesConflict && HasNameOf(other) && other != this && LockRange.Compete(Range, other.Range);
     }
 
-    internal static LockEntry Of(LockSeen seen)
+    internal static LockEntry FromReport(LockSeen report)
     {
-        var (space, path) = seen.Locate();
+        var (space, path) = report.Locate();
         return new LockEntry(
-            path is [.., var name] ? name : "", seen.Node, seen.Text, seen.Mode, seen.Wanted, seen.Token, seen.Waits,
-            seen.Owner)
+            path is [.., var name] ? name : "", report.Node, report.Text, report.Mode, report.Wanted, report.Token,
+            report.Waits,
+            report.Owner)
         {
             Space = space,
             Parents = [.. path.SkipLast(1)],
-            Number = seen.Number,
-            IsOrphan = seen.IsOrphan,
-            Master = seen.Master,
-            ValueBytes = seen.Value.Content.Bytes,
-            Range = seen.Range,
-            Cycle = seen.Cycle,
+            Number = report.Number,
+            IsOrphan = report.IsOrphan,
+            Master = report.Master,
+            ValueBytes = report.Value.Content.Bytes,
+            Range = report.Range,
+            Cycle = report.Cycle,
         };
     }
 }

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class LockHold : ILockHold
 {
-    private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, Token: 0, LockValue.None);
+    private static readonly LockTold NotGranted = new(LockOutcome.Lost, LockMode.Null, Token: 0, LockValue.None);
 
     /// <summary>
     /// How long a cancelled request waits for its withdrawal, so that it no longer blocks requests on other nodes.
@@ -21,18 +21,18 @@ public sealed class LockHold : ILockHold
     /// Limits the wait for a release to be confirmed. If the master is lost, the node answers only in the next view,
     /// which a stalled disk can prevent.
     /// </summary>
-    private static readonly TimeSpan ReceiptTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ReleaseTimeout = TimeSpan.FromSeconds(30);
 
     private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
-    private volatile LockTold _grant = Nothing;
+    private volatile LockTold _grant = NotGranted;
     private volatile LockCall? _conversion;
     private Task? _released;
 
-    internal LockHold(LockLine line, string name, LockOptions options)
+    internal LockHold(LockConnection connection, string name, LockOptions options)
     {
-        Line = line;
+        LockConnection = connection;
         Name = name;
         _options = options;
         OnBlocking = options.OnBlocking;
@@ -84,7 +84,7 @@ public sealed class LockHold : ILockHold
     /// </summary>
     public Action<LockHold, LockMode>? OnBlocking { get; set; }
 
-    internal LockLine Line { get; }
+    internal LockConnection LockConnection { get; }
 
     /// <summary>The number of the call that requested the lock. It stays open, and identifies the lock.</summary>
     internal ulong Call { get; private set; }
@@ -114,7 +114,8 @@ public sealed class LockHold : ILockHold
     public Task<bool> ConvertAsync(
         LockMode mode, string? value = null, TimeSpan? wait = null, LockFlags flags = LockFlags.None,
         CancellationToken cancellation = default) =>
-        ChangeAsync(mode, value is null ? null : new Payload(Encoding.UTF8.GetBytes(value)), wait, flags, cancellation);
+        ConvertCoreAsync(
+            mode, value is null ? null : new Payload(Encoding.UTF8.GetBytes(value)), wait, flags, cancellation);
 
     /// <summary>Sets the lock's value to arbitrary bytes, and converts to a mode that is not stronger.</summary>
     /// <exception cref="RequestRefusedException">
@@ -122,27 +123,27 @@ public sealed class LockHold : ILockHold
     /// </exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public Task LeaveValueAsync(LockMode mode, ReadOnlySpan<byte> value, CancellationToken cancellation = default) =>
-        ChangeAsync(mode, new Payload(value.ToArray()), wait: null, LockFlags.None, cancellation);
+        ConvertCoreAsync(mode, new Payload(value.ToArray()), wait: null, LockFlags.None, cancellation);
 
-    private async Task<bool> ChangeAsync(
+    private async Task<bool> ConvertCoreAsync(
         LockMode mode, Payload? value, TimeSpan? wait, LockFlags flags, CancellationToken cancellation)
     {
         if (value?.Bytes.Length > LockLimits.Value)
             throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
-        CheckKnown(mode, flags);
+        ValidateModeAndFlags(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
-        var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        var call = await LockConnection.AskAsync(convert, OnConverted).ConfigureAwait(false);
         _conversion = call;
-        await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // If the caller has cancelled, ask the node to withdraw the conversion. Its answer says which came first.
-        if (!call.First.IsCompleted) await Line.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
-        var outcome = LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
+        if (!call.FirstAnswer.IsCompleted) await LockConnection.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
+        var outcome = LockCall.GetOutcomeOrThrow(await call.FirstAnswer.ConfigureAwait(false), Name);
         if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
         var isLost = outcome is LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound;
         if (!isLost) return outcome == LockOutcome.Granted;
         // Release the lock: if only the answer was lost, the client cannot know which mode it holds.
         await DisposeAsync().ConfigureAwait(false);
-        throw new NodeUnavailableException(Line.WhyFrozen ?? $"'{Name}' is lost");
+        throw new NodeUnavailableException(LockConnection.FrozenError ?? $"'{Name}' is lost");
     }
 
     /// <summary>Releases the lock, or the locks below it, or both.</summary>
@@ -152,7 +153,7 @@ public sealed class LockHold : ILockHold
     public async Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone)
     {
         if (!Enum.IsDefined(scope)) throw new ArgumentOutOfRangeException(nameof(scope));
-        LockCall.OutcomeOf(await AskToReleaseAsync(scope).ConfigureAwait(false), Name);
+        LockCall.GetOutcomeOrThrow(await SendReleaseAsync(scope).ConfigureAwait(false), Name);
     }
 
     /// <summary>
@@ -173,20 +174,20 @@ public sealed class LockHold : ILockHold
     public async ValueTask DisposeAsync()
     {
         var released = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        if (Interlocked.CompareExchange(ref _released, released.Task, null) is { } earlier)
+        if (Interlocked.CompareExchange(ref _released, released.Task, null) is { } firstDisposal)
         {
             // The first disposal stops a worker, which may dispose again. That must not return while the lock is still
             // held.
-            await earlier.ConfigureAwait(false);
+            await firstDisposal.ConfigureAwait(false);
             return;
         }
 
-        var stopping = Task.CompletedTask;
+        var lostCallbacks = Task.CompletedTask;
         try
         {
             if (_lost.IsCancellationRequested) return;
-            stopping = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
-            await EndAsync().WaitAsync(ReceiptTimeout, ClientEnvironment.Time)
+            lostCallbacks = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
+            await ReleaseAndConfirmAsync().WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
@@ -194,14 +195,14 @@ public sealed class LockHold : ILockHold
             released.SetResult();
         }
 
-        await stopping.ConfigureAwait(false);
+        await lostCallbacks.ConfigureAwait(false);
     }
 
     /// <summary>
     /// Validates the mode and flags. The node cannot decode a request with unknown values, and so could not say which
     /// call it refuses.
     /// </summary>
-    internal static void CheckKnown(LockMode mode, LockFlags flags)
+    internal static void ValidateModeAndFlags(LockMode mode, LockFlags flags)
     {
         if (!Enum.IsDefined(mode)) throw new ArgumentOutOfRangeException(nameof(mode));
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)flags, LockLimits.Flags);
@@ -211,20 +212,21 @@ public sealed class LockHold : ILockHold
     internal async ValueTask<LockOutcome> AcquireAsync(
         LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
-        var call = await Line.AskAsync(request, OnAnswer).ConfigureAwait(false);
+        var call = await LockConnection.AskAsync(request, OnAnswer).ConfigureAwait(false);
         Call = call.Number;
         try
         {
-            if (limit is { } time)
-                await ((Task)call.First).WaitAsync(time, ClientEnvironment.Time, cancellation)
+            if (limit is { } timeout)
+                await ((Task)call.FirstAnswer).WaitAsync(timeout, ClientEnvironment.Time, cancellation)
                     .ConfigureAwait(false);
-            return LockCall.OutcomeOf(await call.First.WaitAsync(cancellation).ConfigureAwait(false), Name);
+            return LockCall.GetOutcomeOrThrow(
+                await call.FirstAnswer.WaitAsync(cancellation).ConfigureAwait(false), Name);
         }
         catch (TimeoutException)
         {
             // Ending the call also releases a grant in flight. Do not wait for a confirmation, as the node is not
             // answering.
-            await Line.EndAsync(Call).ConfigureAwait(false);
+            await LockConnection.EndCallAsync(Call).ConfigureAwait(false);
             return LockOutcome.TimedOut;
         }
         catch (OperationCanceledException)
@@ -241,25 +243,26 @@ public sealed class LockHold : ILockHold
     /// or has children. In those cases its call must be ended, which withdraws the wait and orphans persistent
     /// children. The node's answer decides, because another thread may just have requested a conversion or a child.
     /// </summary>
-    private async Task EndAsync()
+    private async Task ReleaseAndConfirmAsync()
     {
-        var isAlone = Token > 0 && !MayHaveChildren && _conversion is null or { First.IsCompleted: true };
-        if (isAlone)
+        var canReleaseDirectly =
+            Token > 0 && !MayHaveChildren && _conversion is null or { FirstAnswer.IsCompleted: true };
+        if (canReleaseDirectly)
         {
-            var response = await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
+            var response = await SendReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
             if (response is { Answer: LockTold { Outcome: LockOutcome.Done } }) return;
         }
 
-        await Line.EndAsync(Call).ConfigureAwait(false);
+        await LockConnection.EndCallAsync(Call).ConfigureAwait(false);
         // Ending a call has no answer, so send a release, which finds no lock, to get a confirmation.
-        await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
+        await SendReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
     }
 
     /// <summary>Sends a release. The answer arrives once the masters have received all releases of this node.</summary>
-    private async Task<ClientTold?> AskToReleaseAsync(ReleaseScope scope)
+    private async Task<ClientTold?> SendReleaseAsync(ReleaseScope scope)
     {
-        var call = await Line.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
-        return await call.First.ConfigureAwait(false);
+        var call = await LockConnection.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
+        return await call.FirstAnswer.ConfigureAwait(false);
     }
 
     /// <summary>Handles an answer on the lock's own call: a grant, a notice of a waiter, or the lock's end.</summary>
@@ -273,8 +276,8 @@ public sealed class LockHold : ILockHold
                 break;
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = ClientEnvironment.WatchCallbacks(_wanted.CancelAsync());
-                if (OnBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
-                if (_options.OnWaiter is { } report) _ = Task.Run(() => report(this, wanted.Mode, wanted.Signal));
+                if (OnBlocking is { } onBlocking) _ = Task.Run(() => onBlocking(this, wanted.Mode));
+                if (_options.OnWaiter is { } onWaiter) _ = Task.Run(() => onWaiter(this, wanted.Mode, wanted.Signal));
                 break;
             default:
                 _ = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());

@@ -12,9 +12,9 @@ public abstract class LockScope : ILockScope
     /// How long the client waits beyond a try's timeout. The node normally ends the try itself, unless it is down or
     /// frozen, or its disk delays the answer.
     /// </summary>
-    internal static readonly TimeSpan Overtime = TimeSpan.FromMilliseconds(500);
+    internal static readonly TimeSpan TimeoutMargin = TimeSpan.FromMilliseconds(500);
 
-    private protected static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private protected static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
     private protected virtual LockHold? Root => null;
@@ -22,7 +22,7 @@ public abstract class LockScope : ILockScope
     private protected abstract INodeLink Link { get; }
 
     /// <summary>The pool of connections that semaphores use.</summary>
-    private protected abstract ElectionLines Lines { get; }
+    private protected abstract HoldConnectionPool HoldConnections { get; }
 
     /// <summary>
     /// Returns a semaphore. It does not have to be created first, and is unrelated to a lock of the same name.
@@ -39,7 +39,7 @@ public abstract class LockScope : ILockScope
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxLine);
         var qualifiedName = Root is null ? name : StateTopic.PrefixOf(Root.Name) + name;
-        return new ClusterSemaphore(Lines, qualifiedName, limit);
+        return new ClusterSemaphore(HoldConnections, qualifiedName, limit);
     }
 
     /// <summary>Acquires a lock, waiting until the current holders allow it.</summary>
@@ -64,7 +64,7 @@ public abstract class LockScope : ILockScope
             if (hold is not null) return hold;
             if (options?.Flags.HasFlag(LockFlags.Adopt) == true)
                 throw new RequestRefusedException($"this node has no orphan of '{name}' in mode {mode}");
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -115,14 +115,15 @@ public abstract class LockScope : ILockScope
         string name = "", string node = "", string program = "", CancellationToken cancellation = default)
     {
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
-        var line = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
-        var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
-        var response = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
+        var connection = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
+        var call =
+            await connection.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
+        var response = await call.FirstAnswer.WaitAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is LocksPurged purged) return purged.Count;
         // Throw the specific error, if the answer has one.
-        LockCall.OutcomeOf(response, node == "" ? name : node);
+        LockCall.GetOutcomeOrThrow(response, node == "" ? name : node);
         throw new OutcomeUnknownException(
-            line.WhyFrozen ?? "the members have changed, and some orphans may be left: purge again");
+            connection.FrozenError ?? "the members have changed, and some orphans may be left: purge again");
     }
 
     async Task<ILockHold> ILockScope.AcquireAsync(
@@ -140,16 +141,16 @@ public abstract class LockScope : ILockScope
     /// <summary>
     /// Returns the connection for a request that is willing to wait the given time for other clients.
     /// </summary>
-    private protected abstract ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation);
+    private protected abstract ValueTask<LockConnection> ConnectAsync(TimeSpan wait, CancellationToken cancellation);
 
     /// <summary>
     /// Connects, or returns null if the node is not back in time. A restarting node grants no locks, so the try just
     /// fails.
     /// </summary>
-    private async ValueTask<LockLine?> TryConnectAsync(TimeSpan wait, CancellationToken cancellation)
+    private async ValueTask<LockConnection?> TryConnectAsync(TimeSpan wait, CancellationToken cancellation)
     {
         using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
-        limit.CancelAfter(wait < Overtime ? Overtime : wait);
+        limit.CancelAfter(wait < TimeoutMargin ? TimeoutMargin : wait);
         try
         {
             return await ConnectAsync(wait, limit.Token).ConfigureAwait(false);
@@ -169,44 +170,44 @@ public abstract class LockScope : ILockScope
         ArgumentException.ThrowIfNullOrEmpty(name);
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         TextLimit.Check(options.Owner, LockLimits.Text, "an owner", nameof(options));
-        LockHold.CheckKnown(mode, options.Flags);
+        LockHold.ValidateModeAndFlags(mode, options.Flags);
         var parent = options.Parent ?? Root;
         var flags = options.Flags | (options.OnWaiter is null ? LockFlags.None : LockFlags.NotifyOfEach);
-        var began = ClientEnvironment.Timestamp;
+        var startedAt = ClientEnvironment.Timestamp;
         // Never time out or cancel an adoption, because that would release the orphan. The node answers it at once.
-        var adopts = options.Flags.HasFlag(LockFlags.Adopt);
-        var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !adopts;
+        var isAdoption = options.Flags.HasFlag(LockFlags.Adopt);
+        var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !isAdoption;
         // A child lock must use the connection of its parent.
-        var line = parent?.Line;
-        if (line is null)
+        var connection = parent?.LockConnection;
+        if (connection is null)
         {
-            line = isTimed && Link.Node.IsKnown
+            connection = isTimed && Link.Node.IsNodeKnown
                 ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
                 : await ConnectAsync(wait, cancellation).ConfigureAwait(false);
         }
 
-        if (line is null) return null;
+        if (connection is null) return null;
         if (wait > TimeSpan.Zero)
         {
             // Deduct the time spent connecting. Keep at least one tick, because zero and below have other meanings.
-            var remaining = wait - ClientEnvironment.Since(began);
+            var remaining = wait - ClientEnvironment.ElapsedSince(startedAt);
             wait = new TimeSpan(Math.Max(1, remaining.Ticks));
         }
 
-        var take = new TakeLock(
+        var request = new TakeLock(
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
-        var hold = new LockHold(line, name, options);
+        var hold = new LockHold(connection, name, options);
         parent?.MayHaveChildren = true;
-        TimeSpan? clientTimeout = isTimed ? wait + Overtime : null;
-        var outcome = await hold.AcquireAsync(take, adopts ? default : cancellation, clientTimeout)
+        TimeSpan? clientTimeout = isTimed ? wait + TimeoutMargin : null;
+        var outcome = await hold.AcquireAsync(request, isAdoption ? default : cancellation, clientTimeout)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;
         // A request with an infinite (negative) wait and no parent is retried by the caller, on a new connection.
         var isRetried = parent is null && wait < TimeSpan.Zero;
-        if (line.WhyFrozen is { } why && !isRetried)
+        if (connection.FrozenError is { } why && !isRetried)
             throw new NodeUnavailableException(why);
-        if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))
+        if (parent is not null && (connection.IsClosed || parent.Lost.IsCancellationRequested))
             throw new NodeUnavailableException($"'{parent.Name}' is lost, or was released");
         return null;
     }

@@ -11,10 +11,10 @@ public sealed class Lockspace : LockScope, ILockspace
     // The node treats an open lockspace as a lock, which is the parent of this client's locks in it.
     private readonly LockHold _hold;
 
-    internal Lockspace(INodeLink link, ElectionLines lines, LockHold hold)
+    internal Lockspace(INodeLink link, HoldConnectionPool pool, LockHold hold)
     {
         Link = link;
-        Lines = lines;
+        HoldConnections = pool;
         _hold = hold;
     }
 
@@ -28,7 +28,7 @@ public sealed class Lockspace : LockScope, ILockspace
 
     private protected override INodeLink Link { get; }
 
-    private protected override ElectionLines Lines { get; }
+    private protected override HoldConnectionPool HoldConnections { get; }
 
     /// <summary>Closes the lockspace, or releases the locks that this client has in it, or both.</summary>
     /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>
@@ -37,8 +37,8 @@ public sealed class Lockspace : LockScope, ILockspace
     /// <summary>Closes the lockspace. Persistent locks in it become orphans, and the others are released.</summary>
     public ValueTask DisposeAsync() => _hold.DisposeAsync();
 
-    private protected override ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation) =>
-        new(_hold.Line);
+    private protected override ValueTask<LockConnection> ConnectAsync(TimeSpan wait, CancellationToken cancellation) =>
+        new(_hold.LockConnection);
 }
 
 /// <summary>The rules of a lockspace. All clients that state rules for it must state the same.</summary>

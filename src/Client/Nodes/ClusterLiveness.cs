@@ -23,8 +23,8 @@ public sealed class ClusterLiveness : IClusterLiveness
         ClientRequest[] requests = [new GetLiveness(), new WatchRouters()];
         foreach (var (index, request) in requests.Index())
         {
-            await connection.AskAsync(request, cancellation, call: 1 + (ulong)index).ConfigureAwait(false);
-            var evidence = await ReadAsync(connection, cancellation).ConfigureAwait(false)
+            await connection.SendAsync(request, cancellation, call: 1 + (ulong)index).ConfigureAwait(false);
+            var evidence = await ReadEvidenceAsync(connection, cancellation).ConfigureAwait(false)
                 ?? throw new NodeUnavailableException(connection.WhyUnanswered);
             peers.AddRange(evidence);
         }
@@ -43,16 +43,17 @@ public sealed class ClusterLiveness : IClusterLiveness
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new WatchRouters(), cancellation, call: 2).ConfigureAwait(false);
-        while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
+        await connection.SendAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
+        await connection.SendAsync(new WatchRouters(), cancellation, call: 2).ConfigureAwait(false);
+        while (await ReadEvidenceAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
             foreach (var peer in peers)
                 yield return peer;
-        throw new NodeUnavailableException(_link.AtNode("the node has ended or is frozen, or changes were lost"));
+        throw new NodeUnavailableException(
+            _link.WithSocketPath("the node has ended or is frozen, or changes were lost"));
     }
 
     /// <summary>Reads the next answer about nodes or routers. Returns null if there is none.</summary>
-    private static async Task<IReadOnlyList<PeerEvidence>?> ReadAsync(
+    private static async Task<IReadOnlyList<PeerEvidence>?> ReadEvidenceAsync(
         Connection connection, CancellationToken cancellation)
     {
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);

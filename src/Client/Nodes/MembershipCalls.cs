@@ -9,8 +9,8 @@ internal static class MembershipCalls
     public static async Task<Membership> GetAsync(INodeLink link, CancellationToken cancellation)
     {
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
-        return await ReadAsync(connection, cancellation).ConfigureAwait(false)
+        await connection.SendAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
+        return await ReadMembershipAsync(connection, cancellation).ConfigureAwait(false)
             ?? throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 
@@ -18,28 +18,28 @@ internal static class MembershipCalls
     public static async IAsyncEnumerable<Membership> WatchAsync(
         INodeLink link, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        Membership? last = null;
-        var pause = TimeSpan.Zero;
+        Membership? lastReported = null;
+        var backoff = TimeSpan.Zero;
         while (true)
         {
-            await ClientEnvironment.DelayAsync(pause, cancellation).ConfigureAwait(false);
-            pause = NodeConnector.Longer(pause);
-            using var connection = await TryWatchAsync(link, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(backoff, cancellation).ConfigureAwait(false);
+            backoff = NodeConnector.NextRetryDelay(backoff);
+            using var connection = await TryStartWatchAsync(link, cancellation).ConfigureAwait(false);
             if (connection is null)
             {
-                if (last != Membership.Unknown)
+                if (lastReported != Membership.Unknown)
                 {
-                    last = Membership.Unknown;
-                    yield return last;
+                    lastReported = Membership.Unknown;
+                    yield return lastReported;
                 }
 
                 continue;
             }
 
-            while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } membership)
+            while (await ReadMembershipAsync(connection, cancellation).ConfigureAwait(false) is { } membership)
             {
-                pause = TimeSpan.Zero;
-                last = membership;
+                backoff = TimeSpan.Zero;
+                lastReported = membership;
                 yield return membership;
             }
         }
@@ -49,19 +49,19 @@ internal static class MembershipCalls
     /// Throws if no node answers within the wait limit. For calls that treat a missing node as one without quorum, and
     /// so would hide a wrong socket path.
     /// </summary>
-    public static Task EnsureNodeAsync(INodeLink link, CancellationToken cancellation) =>
+    public static Task EnsureNodeAnswersAsync(INodeLink link, CancellationToken cancellation) =>
         link.Node.WaitLimit == TimeSpan.MaxValue
             ? Task.CompletedTask
             : link.Node.RetryAsync(stop => GetAsync(link, stop), link.Node.WaitLimit, cancellation);
 
     /// <summary>Opens a connection and requests membership updates on it. Returns null if no node answers.</summary>
-    private static async Task<Connection?> TryWatchAsync(INodeLink link, CancellationToken cancellation)
+    private static async Task<Connection?> TryStartWatchAsync(INodeLink link, CancellationToken cancellation)
     {
         Connection? connection = null;
         try
         {
             connection = await link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
+            await connection.SendAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
             return connection;
         }
         catch (Exception fault) when (fault is NodeUnavailableException or IOException)
@@ -81,7 +81,7 @@ internal static class MembershipCalls
     /// Reads the next membership. Returns null if the node has ended, or if answers were lost because this client did
     /// not read in time.
     /// </summary>
-    private static async Task<Membership?> ReadAsync(Connection connection, CancellationToken cancellation)
+    private static async Task<Membership?> ReadMembershipAsync(Connection connection, CancellationToken cancellation)
     {
         if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: MembershipTold response })
             return null;

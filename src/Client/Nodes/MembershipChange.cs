@@ -44,12 +44,12 @@ public static class MembershipChanges
         this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         (Member? Own, bool IsQuorate)? last = null;
-        await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
+        await foreach (var current in watch.WithCancellation(cancellation).ConfigureAwait(false))
         {
-            var own = now.Members.FirstOrDefault(member => member.Name == now.Node);
-            if (last == (own, now.IsQuorate)) continue;
-            last = (own, now.IsQuorate);
-            yield return now with { Members = own is null ? [] : [own] };
+            var localNode = current.Members.FirstOrDefault(member => member.Name == current.Node);
+            if (last == (localNode, current.IsQuorate)) continue;
+            last = (localNode, current.IsQuorate);
+            yield return current with { Members = localNode is null ? [] : [localNode] };
         }
     }
 
@@ -60,37 +60,37 @@ public static class MembershipChanges
     public static async IAsyncEnumerable<MembershipChange> ChangesAsync(
         this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var primary = Membership.Unknown;
+        var lastQuorate = Membership.Unknown;
         var sequence = 0L;
         // The outage that was last reported; null while there is quorum. Starting as evicted suppresses all reports
         // before the first quorum.
-        MembershipEvent? outage = MembershipEvent.Evicted;
-        await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
+        MembershipEvent? reportedOutage = MembershipEvent.Evicted;
+        await foreach (var current in watch.WithCancellation(cancellation).ConfigureAwait(false))
         {
-            if (now.IsQuorate)
+            if (current.IsQuorate)
             {
-                Member[] joined = [.. now.Members.Except(primary.Members)];
-                Member[] left = [.. primary.Members.Except(now.Members)];
+                Member[] joined = [.. current.Members.Except(lastQuorate.Members)];
+                Member[] left = [.. lastQuorate.Members.Except(current.Members)];
                 if (joined.Length + left.Length > 0)
                 {
                     sequence++;
-                    yield return new(MembershipEvent.NewMembership, sequence, now, joined, left);
+                    yield return new(MembershipEvent.NewMembership, sequence, current, joined, left);
                 }
-                else if (outage is not null)
+                else if (reportedOutage is not null)
                 {
-                    yield return new(MembershipEvent.PrimaryRestored, sequence, now, Joined: [], Left: []);
+                    yield return new(MembershipEvent.PrimaryRestored, sequence, current, Joined: [], Left: []);
                 }
 
-                primary = now;
-                outage = null;
+                lastQuorate = current;
+                reportedOutage = null;
                 continue;
             }
 
-            var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
+            var currentOutage = current.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
             // Report each kind of outage once, and nothing after an eviction until quorum is back.
-            if (outage == lost || outage == MembershipEvent.Evicted) continue;
-            outage = lost;
-            yield return new(lost, sequence, now, Joined: [], Left: []);
+            if (reportedOutage == currentOutage || reportedOutage == MembershipEvent.Evicted) continue;
+            reportedOutage = currentOutage;
+            yield return new(currentOutage, sequence, current, Joined: [], Left: []);
         }
     }
 }

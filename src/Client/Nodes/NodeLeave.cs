@@ -10,9 +10,9 @@ namespace Ocf.Client;
 public sealed class NodeLeave
 {
     /// <summary>The call number of the watch request. Each reply to a step is a further call.</summary>
-    private const ulong Watch = 1;
+    private const ulong WatchCallId = 1;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     private string _veto = "";
 
@@ -55,21 +55,22 @@ public sealed class NodeLeave
         while (true)
         {
             using var connection = await link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            var call = Watch;
-            await connection.AskAsync(new WatchLeave(program, allMembers), cancellation, call).ConfigureAwait(false);
+            var call = WatchCallId;
+            await connection.SendAsync(new WatchLeave(program, allMembers), cancellation, call).ConfigureAwait(false);
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)
             {
-                if (response is not { Call: Watch, Answer: LeaveStepTold(var step, var number, var node) }) continue;
+                if (response is not { Call: WatchCallId, Answer: LeaveStepTold(var step, var number, var node) })
+                    continue;
                 var leave = new NodeLeave(step, node);
                 yield return leave;
                 var hasLocalNodeLeft = step == LeaveStep.Completed && node == "";
                 if (hasLocalNodeLeft) yield break;
-                var finish = new FinishLeaveStep(Watch, number, leave._veto, node);
+                var finish = new FinishLeaveStep(WatchCallId, number, leave._veto, node);
                 call++;
-                await connection.AskAsync(finish, cancellation, call).ConfigureAwait(false);
+                await connection.SendAsync(finish, cancellation, call).ConfigureAwait(false);
             }
 
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 }

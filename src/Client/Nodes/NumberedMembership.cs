@@ -30,39 +30,39 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     internal static async IAsyncEnumerable<NumberedMembership> WatchAsync(
         ClusterState state, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await MembershipCalls.EnsureNodeAsync(state.Link, cancellation).ConfigureAwait(false);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var views = MembershipCalls.WatchAsync(state.Link, ended.Token).GetAsyncEnumerator(ended.Token);
-        await using var closing = views.ConfigureAwait(false);
-        var next = views.MoveNextAsync().AsTask();
-        NumberedMembership? membership = null;
+        await MembershipCalls.EnsureNodeAnswersAsync(state.Link, cancellation).ConfigureAwait(false);
+        using var stopSource = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var views = MembershipCalls.WatchAsync(state.Link, stopSource.Token).GetAsyncEnumerator(stopSource.Token);
+        await using var enumeratorDisposal = views.ConfigureAwait(false);
+        var nextView = views.MoveNextAsync().AsTask();
+        NumberedMembership? lastReported = null;
         try
         {
-            while (await next.ConfigureAwait(false))
+            while (await nextView.ConfigureAwait(false))
             {
-                var now = views.Current;
+                var view = views.Current;
                 // Start waiting for the next view now, because its arrival ends the reading for the current one.
-                next = views.MoveNextAsync().AsTask();
-                var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
-                if (now.IsQuorate)
+                nextView = views.MoveNextAsync().AsTask();
+                var outage = view.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
+                if (view.IsQuorate)
                 {
-                    var updates = UntilAsync(next, FollowAsync(state, now, membership));
-                    await foreach (var each in updates.ConfigureAwait(false))
+                    var updates = ReadUntilAsync(nextView, FollowAsync(state, view, lastReported));
+                    await foreach (var update in updates.ConfigureAwait(false))
                     {
-                        membership = each;
-                        yield return each;
+                        lastReported = update;
+                        yield return update;
                     }
                 }
-                else if (membership is { Event: not MembershipEvent.Evicted } && membership.Event != lost)
+                else if (lastReported is { Event: not MembershipEvent.Evicted } && lastReported.Event != outage)
                 {
-                    membership = membership with { Event = lost };
-                    yield return membership;
+                    lastReported = lastReported with { Event = outage };
+                    yield return lastReported;
                 }
             }
         }
         finally
         {
-            await CancelAsync(ended, next).ConfigureAwait(false);
+            await CancelPendingReadAsync(stopSource, nextView).ConfigureAwait(false);
         }
     }
 
@@ -70,57 +70,57 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     /// Yields the memberships after the last reported one, while the node stays in one view with quorum.
     /// </summary>
     private static async IAsyncEnumerable<NumberedMembership> FollowAsync(
-        ClusterState state, Membership now, NumberedMembership? membership,
+        ClusterState state, Membership view, NumberedMembership? lastReported,
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         // The cluster publishes each membership as an event in this topic. The event's number is its sequence.
         var topic = new Topic(state, Topics.Lives);
-        var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation)
+        var latestSequence = await topic.ExecuteWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation)
             .ConfigureAwait(false);
         // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
-        if (membership is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted }
-            && membership.Sequence == last
-            && now.Members.ToHashSet().SetEquals(membership.Members))
-            yield return membership with { Event = MembershipEvent.PrimaryRestored };
+        if (lastReported is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted }
+            && lastReported.Sequence == latestSequence
+            && view.Members.ToHashSet().SetEquals(lastReported.Members))
+            yield return lastReported with { Event = MembershipEvent.PrimaryRestored };
 
         // If nothing was reported yet, begin with the latest membership.
-        var after = membership?.Sequence ?? Math.Max(last, 1) - 1;
-        await foreach (var read in topic.ReadAsync(after, cancellation).ConfigureAwait(false))
+        var after = lastReported?.Sequence ?? Math.Max(latestSequence, 1) - 1;
+        await foreach (var topicEvent in topic.ReadAsync(after, cancellation).ConfigureAwait(false))
         {
             // The text has the form "lives=NAME:INCARNATION,NAME:INCARNATION".
-            var entries = read.Text["lives=".Length..].Split(',');
-            yield return new NumberedMembership(read.Number, [.. entries.Select(MemberOf)]);
+            var entries = topicEvent.Text["lives=".Length..].Split(',');
+            yield return new NumberedMembership(topicEvent.Number, [.. entries.Select(ParseMember)]);
         }
     }
 
     /// <summary>Yields the items of a stream until it ends or the given task completes.</summary>
-    private static async IAsyncEnumerable<T> UntilAsync<T>(Task end, IAsyncEnumerable<T> source)
+    private static async IAsyncEnumerable<T> ReadUntilAsync<T>(Task stopSignal, IAsyncEnumerable<T> source)
     {
-        using var ended = new CancellationTokenSource();
-        var items = source.GetAsyncEnumerator(ended.Token);
-        await using var closing = items.ConfigureAwait(false);
+        using var stopSource = new CancellationTokenSource();
+        var items = source.GetAsyncEnumerator(stopSource.Token);
+        await using var enumeratorDisposal = items.ConfigureAwait(false);
         var next = items.MoveNextAsync().AsTask();
-        while (await Task.WhenAny(end, next).ConfigureAwait(false) == next && await next.ConfigureAwait(false))
+        while (await Task.WhenAny(stopSignal, next).ConfigureAwait(false) == next && await next.ConfigureAwait(false))
         {
             yield return items.Current;
             next = items.MoveNextAsync().AsTask();
         }
 
-        await CancelAsync(ended, next).ConfigureAwait(false);
+        await CancelPendingReadAsync(stopSource, next).ConfigureAwait(false);
     }
 
     /// <summary>
     /// Cancels and awaits a pending read, because an enumerator cannot be disposed while one is in progress.
     /// </summary>
-    private static async Task CancelAsync(CancellationTokenSource source, Task asking)
+    private static async Task CancelPendingReadAsync(CancellationTokenSource source, Task pendingRead)
     {
         await source.CancelAsync().ConfigureAwait(false);
-        await asking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await pendingRead.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private static Member MemberOf(string incarnation)
+    private static Member ParseMember(string text)
     {
-        var colon = incarnation.LastIndexOf(':');
-        return new Member(incarnation[..colon], ulong.Parse(incarnation[(colon + 1)..], CultureInfo.InvariantCulture));
+        var colon = text.LastIndexOf(':');
+        return new Member(text[..colon], ulong.Parse(text[(colon + 1)..], CultureInfo.InvariantCulture));
     }
 }

@@ -31,12 +31,14 @@ public sealed class ClusterQueue : IClusterQueue
         PutAsync(text, QueueOrder.Default, priority, maxAttempts: null, cancellation);
 
     /// <summary>Adds a message that is set aside as failed after the given number of attempts.</summary>
-    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-1),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     public Task<ulong> PutAsync(string text, int priority, int maxAttempts, CancellationToken cancellation = default) =>
         PutAsync(text, QueueOrder.Default, priority, maxAttempts, cancellation);
 
     /// <summary>Adds a message, and specifies when later messages may overtake it.</summary>
-    [OverloadResolutionPriority(-2), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-2),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     public async Task<ulong> PutAsync(
         string text, QueueOrder order, int priority = PutInQueue.LowestPriority, int? maxAttempts = null,
         CancellationToken cancellation = default)
@@ -47,12 +49,12 @@ public sealed class ClusterQueue : IClusterQueue
         // Use the oldest request type that can express the options, so that it also works with nodes of earlier
         // releases.
         var result = await _state.ChangeAsync(
-            (session, rest) => (order, maxAttempts) switch
+            (session, timeout) => (order, maxAttempts) switch
             {
-                (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, Once: "", rest, session),
-                (QueueOrder.Default, { } most) =>
-                    new PutWithLimit(_name, text, priority, most, Once: "", rest, session),
-                _ => new PutWithOrder(_name, text, priority, order, maxAttempts, Once: "", rest, session),
+                (QueueOrder.Default, null) => new PutInQueue(_name, text, priority, Once: "", timeout, session),
+                (QueueOrder.Default, { } attemptLimit) =>
+                    new PutWithLimit(_name, text, priority, attemptLimit, Once: "", timeout, session),
+                _ => new PutWithOrder(_name, text, priority, order, maxAttempts, Once: "", timeout, session),
             },
             cancellation).ConfigureAwait(false);
         return result.Revision;
@@ -62,31 +64,31 @@ public sealed class ClusterQueue : IClusterQueue
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default)
     {
-        var all = new List<QueueItem>();
+        var items = new List<QueueItem>();
         using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
         var after = 0UL;
         while (true)
         {
-            await connection.AskAsync(new ListQueue(_name, after), cancellation).ConfigureAwait(false);
+            await connection.SendAsync(new ListQueue(_name, after), cancellation).ConfigureAwait(false);
             var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             var answer = response?.Answer;
             if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
             if (answer is not QueueListed listed) throw new NodeUnavailableException(connection.WhyUnanswered);
-            all.AddRange(listed.Messages.Select(ItemOf));
-            if (!listed.IsMore) return all;
-            after = all[^1].Number;
+            items.AddRange(listed.Messages.Select(ToQueueItem));
+            if (!listed.IsMore) return items;
+            after = items[^1].Number;
         }
     }
 
     /// <summary>Removes a message. A worker that has it is not stopped, but no other one gets it.</summary>
     /// <returns>False if the queue has no message of that number.</returns>
     public Task<bool> RemoveAsync(ulong number, CancellationToken cancellation = default) =>
-        EditAsync(number, retries: false, cancellation);
+        RetryOrRemoveAsync(number, isRetry: false, cancellation);
 
     /// <summary>Requeues a failed message, and resets its attempts.</summary>
     /// <returns>False if the queue has no failed message of that number.</returns>
     public Task<bool> RetryAsync(ulong number, CancellationToken cancellation = default) =>
-        EditAsync(number, retries: true, cancellation);
+        RetryOrRemoveAsync(number, isRetry: true, cancellation);
 
     /// <summary>Joins the queue as a worker. Without quorum the call waits until there is one.</summary>
     public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default)
@@ -99,7 +101,7 @@ public sealed class ClusterQueue : IClusterQueue
     async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
         await JoinAsync(cancellation).ConfigureAwait(false);
 
-    private static QueueItem ItemOf(ListedMessage listed) =>
+    private static QueueItem ToQueueItem(ListedMessage listed) =>
         new(listed.Number, listed.Text, listed.Priority, listed.Attempts, GetItemState(listed), listed.Node);
 
     private static QueueItemState GetItemState(ListedMessage listed)
@@ -108,10 +110,10 @@ public sealed class ClusterQueue : IClusterQueue
         return listed.Node == "" ? QueueItemState.Waiting : QueueItemState.Taken;
     }
 
-    private async Task<bool> EditAsync(ulong number, bool retries, CancellationToken cancellation)
+    private async Task<bool> RetryOrRemoveAsync(ulong number, bool isRetry, CancellationToken cancellation)
     {
         var result = await _state.ChangeAsync(
-            (session, rest) => new EditQueue(_name, number, retries, Once: "", rest, session), cancellation)
+            (session, timeout) => new EditQueue(_name, number, isRetry, Once: "", timeout, session), cancellation)
             .ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done;
     }
@@ -127,8 +129,8 @@ public sealed class QueueWorker : IQueueWorker
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ServiceSession _session;
-    private Task _returning = Task.CompletedTask;
-    private ulong _lastTake;
+    private Task _pendingReturn = Task.CompletedTask;
+    private ulong _lastReceiveCall;
 
     internal QueueWorker(ServiceSession session) => _session = session;
 
@@ -141,18 +143,18 @@ public sealed class QueueWorker : IQueueWorker
     public async Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default)
     {
         // The call number of the request, which identifies the delivery. Zero until the request is sent.
-        var take = 0UL;
+        var receiveCall = 0UL;
         try
         {
-            var message = await _session.AskAsync<QueuedMessage>(
-                new TakeFromQueue(ServiceSession.JoinCall), cancellation, onSent: call => take = call)
+            var message = await _session.CallAsync<QueuedMessage>(
+                new TakeFromQueue(ServiceSession.JoinCall), cancellation, onSent: call => receiveCall = call)
                 .ConfigureAwait(false);
-            _lastTake = take;
+            _lastReceiveCall = receiveCall;
             return message;
         }
-        catch (OperationCanceledException) when (take > 0)
+        catch (OperationCanceledException) when (receiveCall > 0)
         {
-            _returning = ReturnAsync(take);
+            _pendingReturn = ReturnAsync(receiveCall);
             throw;
         }
     }
@@ -160,13 +162,13 @@ public sealed class QueueWorker : IQueueWorker
     /// <summary>Removes the message from the queue. No worker gets it again.</summary>
     /// <exception cref="RequestRefusedException">The worker does not have that message any more.</exception>
     public Task FinishAsync(QueuedMessage message, CancellationToken cancellation = default) =>
-        _session.AskAsync<QueueTold>(new FinishInQueue(ServiceSession.JoinCall, message.Token), cancellation);
+        _session.CallAsync<QueueTold>(new FinishInQueue(ServiceSession.JoinCall, message.Token), cancellation);
 
     /// <summary>Leaves the queue, and gives back a message that is not finished.</summary>
     public async ValueTask DisposeAsync()
     {
         // Wait for a pending return, because a node that finds the connection closed may not read it any more.
-        await _returning.WaitAsync(ReturnTimeout, ClientEnvironment.Time)
+        await _pendingReturn.WaitAsync(ReturnTimeout, ClientEnvironment.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _session.DisposeAsync().ConfigureAwait(false);
     }
@@ -175,18 +177,19 @@ public sealed class QueueWorker : IQueueWorker
     /// Gives back the last message without using an attempt, for a gateway that could not pass it on. The worker may
     /// be disposed at once.
     /// </summary>
-    internal void ReturnUnseen() => _returning = ReturnAsync(_lastTake);
+    internal void ReturnUndeliveredMessage() => _pendingReturn = ReturnAsync(_lastReceiveCall);
 
     /// <summary>Returns the message that the given call received to the queue, without counting an attempt.</summary>
-    private async Task ReturnAsync(ulong take)
+    private async Task ReturnAsync(ulong receiveCall)
     {
         try
         {
-            await _session.AskAsync<QueueReturned>(new ReturnToQueue(take), stop: default, isOptional: true)
+            await _session.CallAsync<QueueReturned>(
+                new ReturnToQueue(receiveCall), cancellation: default, isOptional: true)
                 .ConfigureAwait(false);
         }
-        catch (Exception end) when (
-            end is OutcomeUnknownException or RequestRefusedException or ObjectDisposedException)
+        catch (Exception exception) when (
+            exception is OutcomeUnknownException or RequestRefusedException or ObjectDisposedException)
         {
             // The session is over, or the node is of an earlier release. The attempt may count then.
         }

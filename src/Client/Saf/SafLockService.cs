@@ -12,13 +12,13 @@ public sealed class SafLockService(Cluster cluster)
     internal ClusterLocks Locks => cluster.Locks;
 
     /// <summary>The owner of all locks of this instance, for deadlock detection.</summary>
-    internal string Owner { get; } = $"saf/{ClientEnvironment.NewName()}";
+    internal string Owner { get; } = $"saf/{ClientEnvironment.NewUniqueName()}";
 
     /// <summary>
     /// The exclusive lock of this instance on each resource, by lockspace name; null while the request is waiting. It
     /// is used to refuse a duplicate exclusive request.
     /// </summary>
-    internal ConcurrentDictionary<string, SafLock?> Exclusive { get; } = [];
+    internal ConcurrentDictionary<string, SafLock?> ExclusiveLocks { get; } = [];
 
     /// <summary>
     /// Opens a resource (<c>saLckResourceOpen</c>). A resource exists while a client has it open, or while it has an

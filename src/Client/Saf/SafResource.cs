@@ -6,10 +6,10 @@ namespace Ocf.Client;
 public sealed class SafResource : IAsyncDisposable
 {
     /// <summary>Each resource is a lockspace, in which all clients use the one lock with this name.</summary>
-    private const string Name = "lock";
+    private const string ResourceLockName = "lock";
 
     /// <summary>The interval at which a waiting request checks whether a holder has become an orphan.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan OrphanPollInterval = TimeSpan.FromSeconds(1);
 
     private readonly SafLockService _service;
     private readonly Lockspace _space;
@@ -46,21 +46,22 @@ public sealed class SafResource : IAsyncDisposable
             return await AcquireAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
 
         // SAF allows a process one exclusive lock on a resource. Forget a lost lock, then reserve the slot with null.
-        var all = _service.Exclusive;
+        var exclusiveLocks = _service.ExclusiveLocks;
         var key = _space.Name;
-        if (all.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } old) all.TryRemove(new(key, old));
-        if (!all.TryAdd(key, null)) return new SafLock(SafLockStatus.DuplicateExclusive);
+        if (exclusiveLocks.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } lostLock)
+            exclusiveLocks.TryRemove(new(key, lostLock));
+        if (!exclusiveLocks.TryAdd(key, null)) return new SafLock(SafLockStatus.DuplicateExclusive);
         try
         {
-            var taken = await AcquireAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
-            all[key] = taken;
+            var result = await AcquireAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
+            exclusiveLocks[key] = result;
             // This frees the slot at once if the lock was not granted, because its token is then already cancelled.
-            taken.Lost.Register(() => all.TryRemove(new(key, taken)));
-            return taken;
+            result.Lost.Register(() => exclusiveLocks.TryRemove(new(key, result)));
+            return result;
         }
         catch
         {
-            all.TryRemove(key, out _);
+            exclusiveLocks.TryRemove(key, out _);
             throw;
         }
     }
@@ -79,12 +80,13 @@ public sealed class SafResource : IAsyncDisposable
     {
         try
         {
-            var hold = await _space.TryAcquireAsync(Name, mode, wait: default, options, cancellation)
+            var hold = await _space.TryAcquireAsync(ResourceLockName, mode, wait: default, options, cancellation)
                 .ConfigureAwait(false);
             if (hold is not null) return new SafLock(SafLockStatus.Granted, hold);
-            if (await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false)) return new(SafLockStatus.Orphaned);
+            if (await IsBlockedByOrphanAsync(mode, cancellation).ConfigureAwait(false))
+                return new(SafLockStatus.Orphaned);
             return mayWait
-                ? await WaitAsync(mode, options, cancellation).ConfigureAwait(false)
+                ? await WaitForGrantOrOrphanAsync(mode, options, cancellation).ConfigureAwait(false)
                 : new SafLock(SafLockStatus.NotQueued);
         }
         catch (Exception fault) when (fault is DeadlockException or TooManyLocksException)
@@ -94,32 +96,33 @@ public sealed class SafResource : IAsyncDisposable
     }
 
     /// <summary>Waits until the lock is granted, or until an orphaned lock blocks the request.</summary>
-    private async Task<SafLock> WaitAsync(LockMode mode, LockOptions options, CancellationToken cancellation)
+    private async Task<SafLock> WaitForGrantOrOrphanAsync(
+        LockMode mode, LockOptions options, CancellationToken cancellation)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var taking = _space.AcquireAsync(Name, mode, options, end.Token);
-        var watching = UntilOrphanedAsync(mode, end.Token);
-        await Task.WhenAny(taking, watching).ConfigureAwait(false);
-        await end.CancelAsync().ConfigureAwait(false);
+        using var stopSource = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var acquisition = _space.AcquireAsync(ResourceLockName, mode, options, stopSource.Token);
+        var orphanWatch = WaitForOrphanAsync(mode, stopSource.Token);
+        await Task.WhenAny(acquisition, orphanWatch).ConfigureAwait(false);
+        await stopSource.CancelAsync().ConfigureAwait(false);
         try
         {
-            return new SafLock(SafLockStatus.Granted, await taking.ConfigureAwait(false));
+            return new SafLock(SafLockStatus.Granted, await acquisition.ConfigureAwait(false));
         }
         catch (OperationCanceledException)
         {
             // This throws if the caller has cancelled. Otherwise an orphan has ended the wait.
-            await watching.ConfigureAwait(false);
+            await orphanWatch.ConfigureAwait(false);
             return new SafLock(SafLockStatus.Orphaned);
         }
     }
 
-    private async Task UntilOrphanedAsync(LockMode mode, CancellationToken cancellation)
+    private async Task WaitForOrphanAsync(LockMode mode, CancellationToken cancellation)
     {
-        do await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
-        while (!await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false));
+        do await ClientEnvironment.DelayAsync(OrphanPollInterval, cancellation).ConfigureAwait(false);
+        while (!await IsBlockedByOrphanAsync(mode, cancellation).ConfigureAwait(false));
     }
 
-    private async Task<bool> IsOrphanedAsync(LockMode mode, CancellationToken cancellation)
+    private async Task<bool> IsBlockedByOrphanAsync(LockMode mode, CancellationToken cancellation)
     {
         var locks = await _service.Locks.FindAsync(new LockFilter(Space: _space.Name), cancellation)
             .ConfigureAwait(false);

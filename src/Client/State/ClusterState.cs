@@ -13,15 +13,15 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterState : IClusterState
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly ElectionLines _lines;
+    private readonly HoldConnectionPool _holdConnections;
     private readonly Dictionary<SessionScope, ChangeSender> _senders;
 
-    internal ClusterState(INodeLink link, ElectionLines lines)
+    internal ClusterState(INodeLink link, HoldConnectionPool holdConnections)
     {
         Link = link;
-        _lines = lines;
+        _holdConnections = holdConnections;
         Patience = link.Options.RequestTimeout;
         _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(link, each));
     }
@@ -92,7 +92,8 @@ public sealed class ClusterState : IClusterState
     /// <param name="timeToLive">From 1 ms to 365 days. The entry may expire late, but never early.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     /// <returns>The new revision of the entry.</returns>
-    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-1),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     public async Task<ulong> SetAsync(
         string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default)
     {
@@ -111,7 +112,7 @@ public sealed class ClusterState : IClusterState
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     /// <exception cref="RequestRefusedException">The entry exists, or the state is full.</exception>
     public Task<Hold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
-        Hold.AcquireAsync(_lines, new HoldEntry(key, value, IsExclusive: false), cancellation);
+        Hold.AcquireAsync(_holdConnections, new HoldEntry(key, value, IsExclusive: false), cancellation);
 
     /// <summary>Atomically adds to an integer entry. A missing entry counts as zero.</summary>
     /// <returns>The sum.</returns>
@@ -163,7 +164,8 @@ public sealed class ClusterState : IClusterState
     /// <summary>
     /// Changes several entries in one revision, or none of them, and gives each written entry a time to live.
     /// </summary>
-    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-1),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     public Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
         CancellationToken cancellation = default) => TryWriteAsync(expected, writes, timeToLive, cancellation);
@@ -209,31 +211,32 @@ public sealed class ClusterState : IClusterState
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         TextLimit.Check(prefix, StateLimits.Key, "a key");
-        var last = after;
-        var hasBegun = after > 0;
+        var lastRevision = after;
+        var hasBaseline = after > 0;
         while (true)
         {
             using var connection = await Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(
-                new ReadState(prefix, IsPrefix: true, IsNewest: false, IsWatch: true, last), cancellation)
+            await connection.SendAsync(
+                new ReadState(prefix, IsPrefix: true, IsNewest: false, IsWatch: true, lastRevision), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold response })
             {
                 // A node treats revision zero as a request for all entries, even if nothing has changed since then.
-                if (hasBegun && last == 0 && response.Revision == 0) continue;
-                if (response.IsWhole && hasBegun && !resynchronise) throw new RevisionCompactedException(last);
+                if (hasBaseline && lastRevision == 0 && response.Revision == 0) continue;
+                if (response.IsWhole && hasBaseline && !resynchronise)
+                    throw new RevisionCompactedException(lastRevision);
                 parts.Add(response);
                 if (response.IsMore) continue;
-                var update = UpdateOf(parts);
+                var update = MergeParts(parts);
                 parts.Clear();
-                last = update.IsWhole ? response.Revision : Math.Max(last, response.Revision);
-                hasBegun = true;
+                lastRevision = update.IsWhole ? response.Revision : Math.Max(lastRevision, response.Revision);
+                hasBaseline = true;
                 var hasChanges = update.Entries.Count + update.Removed.Count > 0;
                 if (update.IsWhole || hasChanges) yield return update;
             }
 
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -254,17 +257,17 @@ public sealed class ClusterState : IClusterState
         {
             using var connection =
                 await node.RetryAsync(node.OpenAsync, node.QueryLimit, cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ReadState(key, isPrefix, isNewest, IsWatch: false, After: 0), cancellation)
+            await connection.SendAsync(new ReadState(key, isPrefix, isNewest, IsWatch: false, After: 0), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold response })
             {
                 parts.Add(response);
-                if (!response.IsMore) return UpdateOf(parts);
+                if (!response.IsMore) return MergeParts(parts);
             }
 
             if (connection.IsFrozen) throw new NodeUnavailableException(connection.WhyUnanswered);
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -290,24 +293,27 @@ public sealed class ClusterState : IClusterState
         var bytes = command.CountBytes();
         if (bytes > StateLimits.Command)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
-        if (timeToLive is { } time)
+        if (timeToLive is { } ttl)
             return ChangeAsync(
-                (session, rest) => new ChangeStateFor(conditions, writes, time, Once: "", rest, session), cancellation);
+                (session, timeout) => new ChangeStateFor(conditions, writes, ttl, Once: "", timeout, session),
+                cancellation);
         var isLocal = writes[0].Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
         return ChangeAsync(
-            (session, rest) => new ChangeState(conditions, writes, Once: "", rest, session), cancellation,
+            (session, timeout) => new ChangeState(conditions, writes, Once: "", timeout, session), cancellation,
             isLocal ? SessionScope.Node : SessionScope.Cluster);
     }
 
     /// <summary>Sends a change. Returns if it was applied or a condition failed, and throws otherwise.</summary>
     internal async Task<StateResult> ChangeAsync(
-        ChangeRequest request, CancellationToken cancellation, SessionScope scope = SessionScope.Cluster)
+        ChangeRequestFactory request, CancellationToken cancellation, SessionScope scope = SessionScope.Cluster)
     {
         var result = await _senders[scope].SendAsync(request, Patience, cancellation).ConfigureAwait(false);
-        return result.Outcome is StateOutcome.Done or StateOutcome.Conflict ? result : throw FaultOf(result.Outcome);
+        return result.Outcome is StateOutcome.Done or StateOutcome.Conflict
+            ? result
+            : throw CreateException(result.Outcome);
     }
 
-    private Exception FaultOf(StateOutcome outcome) => outcome switch
+    private Exception CreateException(StateOutcome outcome) => outcome switch
     {
         StateOutcome.Held => new RequestRefusedException("a client holds that entry; it ends with the client"),
         StateOutcome.Full => new RequestRefusedException(
@@ -320,12 +326,13 @@ public sealed class ClusterState : IClusterState
             + "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; "
             + "those of local/ cannot be changed together with others"),
         StateOutcome.Unavailable =>
-            new NodeUnavailableException(Link.AtNode("no node with quorum answered in time; nothing was changed")),
-        _ => new OutcomeUnknownException(Link.AtNode("the cluster has not said whether it made the change")),
+            new NodeUnavailableException(
+                Link.WithSocketPath("no node with quorum answered in time; nothing was changed")),
+        _ => new OutcomeUnknownException(Link.WithSocketPath("the cluster has not said whether it made the change")),
     };
 
     /// <summary>Merges the parts of one answer from the node into a single update.</summary>
-    private static StateUpdate UpdateOf(List<StateTold> parts)
+    private static StateUpdate MergeParts(List<StateTold> parts)
     {
         var entries =
             from part in parts

@@ -54,18 +54,20 @@ public interface IClusterState
         string prefix, ulong after, bool resynchronise = false, CancellationToken cancellation = default);
 
     /// <inheritdoc cref="ClusterState.SetAsync(string, string, TimeSpan, CancellationToken)"/>
-    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-1),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     Task<ulong> SetAsync(string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
-        throw LaterMember.MissingIn(this);
+        throw ApiCompatibility.NotImplementedBy(this);
 
     /// <inheritdoc cref="ClusterState.TryChangeAsync(IReadOnlyDictionary{string, ulong}, IReadOnlyList{StateWrite},
     /// TimeSpan, CancellationToken)"/>
-    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
+    [OverloadResolutionPriority(-1),
+        SuppressMessage("ApiDesign", "RS0026", Justification = ApiCompatibility.OverloadJustification)]
     Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
-        CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);
+        CancellationToken cancellation = default) => throw ApiCompatibility.NotImplementedBy(this);
 
     /// <inheritdoc cref="ClusterState.HoldAsync"/>
     Task<IHold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
-        throw LaterMember.MissingIn(this);
+        throw ApiCompatibility.NotImplementedBy(this);
 }

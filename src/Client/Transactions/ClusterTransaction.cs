@@ -19,16 +19,16 @@ public sealed class ClusterTransaction : IClusterTransaction
     private readonly SortedDictionary<string, (string Store, ITransactionBranch Branch)> _branches =
         new(StringComparer.Ordinal);
 
-    private ulong _call = BeginCallId;
+    private ulong _lastCall = BeginCallId;
 
     // Set once the commit or the rollback has begun. No branch can be added after that.
-    private bool _isAsked;
+    private bool _isCompleting;
     private bool _isInScope;
     private bool _isEnded;
     private BranchReport[] _prepared = [];
 
     // Why a store could not prepare or commit, for the message of the rollback exception.
-    private string? _refusal;
+    private string? _rollbackReason;
 
     internal ClusterTransaction(Connection connection, string id)
     {
@@ -50,17 +50,17 @@ public sealed class ClusterTransaction : IClusterTransaction
     {
         if (!TransactionEntries.IsParticipant(store.Name))
             throw new ArgumentException($"'{store.Name}' has a slash, or is empty", nameof(store));
-        if (_isAsked || _branches.Count == TransactionLimits.Branches)
+        if (_isCompleting || _branches.Count == TransactionLimits.Branches)
             throw new InvalidOperationException(
                 $"the transaction has ended, or has {TransactionLimits.Branches} branches already");
         var name = string.Create(
             CultureInfo.InvariantCulture, $"{Id}{TransactionEntries.Separator}{_branches.Count + 1}");
         // Suppress the ambient scope, or a database provider would automatically enlist its connection in it.
-        using var none = new TransactionScope(
+        using var suppressedScope = new TransactionScope(
             TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
         var branch = await store.BeginAsync(name, cancellation).ConfigureAwait(false);
         lock (_branches)
-            if (!_isAsked)
+            if (!_isCompleting)
             {
                 _branches.Add(name, (store.Name, branch));
                 return branch;
@@ -94,7 +94,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     public Task CommitAsync(CancellationToken cancellation = default)
     {
         if (IsSubordinate) throw new InvalidOperationException("the superior transaction decides about this one");
-        return RunAsync(superior: null, cancellation);
+        return RunCommitProtocolAsync(superior: null, cancellation);
     }
 
     /// <summary>
@@ -107,10 +107,11 @@ public sealed class ClusterTransaction : IClusterTransaction
     /// Runs the commit protocol until the transaction is committed, or is prepared for a superior. In each round the
     /// client reports the states of its branches, and the node's transaction monitor answers with the next actions.
     /// </summary>
-    internal async Task<TransactionOutcome> RunAsync(SuperiorBranch? superior, CancellationToken cancellation)
+    internal async Task<TransactionOutcome> RunCommitProtocolAsync(
+        SuperiorBranch? superior, CancellationToken cancellation)
     {
-        if (_isAsked) throw new InvalidOperationException("the transaction has ended");
-        _isAsked = true;
+        if (_isCompleting) throw new InvalidOperationException("the transaction has ended");
+        _isCompleting = true;
         var reports = _branches
             .Select(each => new BranchReport(each.Value.Store, each.Key, BranchState.Worked)).ToArray();
         while (true)
@@ -121,8 +122,8 @@ public sealed class ClusterTransaction : IClusterTransaction
                     $"{_connection.WhyUnanswered}; all stores will commit, or all will roll back");
             if (answer.Outcome == TransactionOutcome.Prepared)
                 _prepared = Array.FindAll(reports, each => each.State == BranchState.Prepared);
-            if (answer.Orders.Count == 0) return Judge(answer.Outcome);
-            reports = await Task.WhenAll(answer.Orders.Select(order => CarryOutAsync(order, cancellation)))
+            if (answer.Orders.Count == 0) return EnsureSuccess(answer.Outcome);
+            reports = await Task.WhenAll(answer.Orders.Select(order => ExecuteActionAsync(order, cancellation)))
                 .ConfigureAwait(false);
         }
     }
@@ -131,18 +132,19 @@ public sealed class ClusterTransaction : IClusterTransaction
     /// Applies the superior's decision to the prepared branches. The cluster already knows the decision.
     /// </summary>
     /// <returns>False if a store has contradicted it.</returns>
-    internal async Task<bool> FinishAsync(BranchAction action, CancellationToken cancellation)
+    internal async Task<bool> ApplyDecisionAsync(BranchAction action, CancellationToken cancellation)
     {
         var orders = Array.ConvertAll(_prepared, each => new BranchOrder(each.Participant, each.Branch, action));
         _prepared = [];
-        var done = await Task.WhenAll(orders.Select(order => CarryOutAsync(order, cancellation))).ConfigureAwait(false);
-        await ReportAsync(done, superior: null, cancellation).ConfigureAwait(false);
-        return done.All(each => each.State != BranchState.Contradicted);
+        var reports =
+            await Task.WhenAll(orders.Select(order => ExecuteActionAsync(order, cancellation))).ConfigureAwait(false);
+        await ReportAsync(reports, superior: null, cancellation).ConfigureAwait(false);
+        return reports.All(each => each.State != BranchState.Contradicted);
     }
 
     /// <summary>Enlists in an ambient transaction, which then decides whether this one commits.</summary>
     /// <exception cref="InvalidOperationException">Another participant already coordinates the scope.</exception>
-    internal void Follow(Transaction scope)
+    internal void EnlistIn(Transaction scope)
     {
         _isInScope = scope.EnlistPromotableSinglePhase(new ScopeEnlistment(this));
         if (!_isInScope)
@@ -153,7 +155,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     {
         if (Interlocked.Exchange(ref _isEnded, true)) return;
         // A scope that times out ends the transaction, possibly while the client is opening another store.
-        lock (_branches) _isAsked = true;
+        lock (_branches) _isCompleting = true;
         foreach (var (_, branch) in _branches.Values)
             try
             {
@@ -172,13 +174,13 @@ public sealed class ClusterTransaction : IClusterTransaction
         BranchReport[] reports, SuperiorBranch? superior, CancellationToken cancellation)
     {
         var report = new ReportBranches(BeginCallId, reports, superior);
-        _call++;
-        await _connection.AskAsync(report, cancellation, _call).ConfigureAwait(false);
+        _lastCall++;
+        await _connection.SendAsync(report, cancellation, _lastCall).ConfigureAwait(false);
         var response = await _connection.ReadAsync(cancellation).ConfigureAwait(false);
         return response?.Answer as TransactionTold;
     }
 
-    private TransactionOutcome Judge(TransactionOutcome outcome)
+    private TransactionOutcome EnsureSuccess(TransactionOutcome outcome)
     {
         switch (outcome)
         {
@@ -196,21 +198,21 @@ public sealed class ClusterTransaction : IClusterTransaction
                 throw new OutcomeUnknownException("all stores will commit, or all will roll back");
             default:
                 throw new TransactionRolledBackException(
-                    _refusal ?? "a store could not commit, or the node was isolated");
+                    _rollbackReason ?? "a store could not commit, or the node was isolated");
         }
     }
 
     /// <summary>Performs one action on a branch, and converts its result or exception into a report.</summary>
-    private async Task<BranchReport> CarryOutAsync(BranchOrder order, CancellationToken cancellation)
+    private async Task<BranchReport> ExecuteActionAsync(BranchOrder order, CancellationToken cancellation)
     {
         var (_, branch) = _branches[order.Branch];
         try
         {
             var state = order.Action switch
             {
-                BranchAction.Prepare => StateOf(await branch.PrepareAsync(cancellation).ConfigureAwait(false)),
-                BranchAction.Commit => StateOf(await branch.CommitAsync(cancellation).ConfigureAwait(false)),
-                BranchAction.Rollback => StateOf(await branch.RollbackAsync(cancellation).ConfigureAwait(false)),
+                BranchAction.Prepare => ToBranchState(await branch.PrepareAsync(cancellation).ConfigureAwait(false)),
+                BranchAction.Commit => ToBranchState(await branch.CommitAsync(cancellation).ConfigureAwait(false)),
+                BranchAction.Rollback => ToBranchState(await branch.RollbackAsync(cancellation).ConfigureAwait(false)),
                 _ => await CommitAtOnceAsync(branch, cancellation).ConfigureAwait(false),
             };
             return new BranchReport(order.Participant, order.Branch, state);
@@ -221,14 +223,14 @@ public sealed class ClusterTransaction : IClusterTransaction
         }
         catch (TransactionRolledBackException refusal)
         {
-            _refusal = $"'{order.Participant}' could not commit: {refusal.Message}";
+            _rollbackReason = $"'{order.Participant}' could not commit: {refusal.Message}";
             return new BranchReport(order.Participant, order.Branch, BranchState.Refused);
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
             // A lost response looks like a refusal here. If the branch was prepared after all, it is rolled back later.
             if (order.Action == BranchAction.Prepare)
-                _refusal = $"'{order.Participant}' could not prepare: {fault.Message}";
+                _rollbackReason = $"'{order.Participant}' could not prepare: {fault.Message}";
             return new BranchReport(order.Participant, order.Branch, BranchState.Unreachable);
         }
     }
@@ -239,8 +241,9 @@ public sealed class ClusterTransaction : IClusterTransaction
         return BranchState.Done;
     }
 
-    private static BranchState StateOf(BranchVote vote) =>
+    private static BranchState ToBranchState(BranchVote vote) =>
         vote == BranchVote.ReadOnly ? BranchState.ReadOnly : BranchState.Prepared;
 
-    private static BranchState StateOf(bool isMeant) => isMeant ? BranchState.Done : BranchState.Contradicted;
+    private static BranchState ToBranchState(bool matchesDecision) =>
+        matchesDecision ? BranchState.Done : BranchState.Contradicted;
 }

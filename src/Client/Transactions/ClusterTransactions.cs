@@ -10,17 +10,17 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterTransactions : IClusterTransactions
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(5);
     private const int RoundsBetweenReports = 12;
 
     private readonly ClusterState _state;
-    private readonly string _quorumOf;
+    private readonly string _quorumGroup;
 
-    internal ClusterTransactions(ClusterState state, string quorumOf = "")
+    internal ClusterTransactions(ClusterState state, string quorumGroup = "")
     {
         _state = state;
-        _quorumOf = quorumOf;
+        _quorumGroup = quorumGroup;
     }
 
     /// <summary>
@@ -61,14 +61,14 @@ public sealed class ClusterTransactions : IClusterTransactions
         TimeSpan? patience = null, string? text = null, CancellationToken cancellation = default)
     {
         var client = text ?? ClientEnvironment.ProgramName;
-        var begin = new BeginTransaction(
-            patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(client), _quorumOf);
+        var request = new BeginTransaction(
+            patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(client), _quorumGroup);
         while (true)
         {
             var connection = await _state.Link.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             try
             {
-                await connection.AskAsync(begin, cancellation).ConfigureAwait(false);
+                await connection.SendAsync(request, cancellation).ConfigureAwait(false);
                 var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
                 if (response?.Answer is TransactionTold { Outcome: TransactionOutcome.Open } begun)
                 {
@@ -85,7 +85,7 @@ public sealed class ClusterTransactions : IClusterTransactions
                 connection?.Dispose();
             }
 
-            await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -106,7 +106,7 @@ public sealed class ClusterTransactions : IClusterTransactions
         var transaction = await BeginAsync(patience, text, cancellation).ConfigureAwait(false);
         try
         {
-            transaction.Follow(scope);
+            transaction.EnlistIn(scope);
             return transaction;
         }
         catch
@@ -129,16 +129,16 @@ public sealed class ClusterTransactions : IClusterTransactions
                 {
                     // Recover at once if branches are prepared. Otherwise contact the cluster only occasionally: a
                     // branch that was committed but not reported does no harm, so reporting it can wait.
-                    var isWanted = round % RoundsBetweenReports == 0
+                    var needsRecovery = round % RoundsBetweenReports == 0
                         || (await store.ListPreparedAsync(cancellation).ConfigureAwait(false)).Count > 0;
-                    if (isWanted) await RecoverAsync(store, cancellation).ConfigureAwait(false);
+                    if (needsRecovery) await RecoverAsync(store, cancellation).ConfigureAwait(false);
                 }
                 catch (Exception fault) when (fault is not OperationCanceledException)
                 {
                     // The store or the node is not responding. Retry in the next round.
                 }
 
-            await ClientEnvironment.DelayAsync(LongPause, cancellation).ConfigureAwait(false);
+            await ClientEnvironment.DelayAsync(RecoveryInterval, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -156,31 +156,33 @@ public sealed class ClusterTransactions : IClusterTransactions
         var prepared = await store.ListPreparedAsync(cancellation).ConfigureAwait(false);
         BranchReport[] reports = [.. prepared.Where(TransactionEntries.IsBranch)
             .Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared))];
-        var ended = 0;
+        var endedCount = 0;
         // Each round reports a batch of branches, and ends those that the cluster has decided. Their results are
         // reported in the next round. The first round runs even if there is nothing to report.
         for (var call = 1UL; call == 1 || reports.Length > 0; call++)
         {
             var recover = new RecoverBranches(store.Name, [.. reports.Take(TransactionLimits.Branches)]);
-            await connection.AskAsync(recover, cancellation, call).ConfigureAwait(false);
+            await connection.SendAsync(recover, cancellation, call).ConfigureAwait(false);
             var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (response?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
-                throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"));
-            var tried = await Task.WhenAll(answer.Orders.Select(order => TryEndAsync(store, order, cancellation)))
-                .ConfigureAwait(false);
-            BranchReport[] done = [.. tried.OfType<BranchReport>()];
-            reports = [.. done, .. reports.Skip(TransactionLimits.Branches)];
-            ended += done.Length;
+                throw new NodeUnavailableException(
+                    _state.Link.WithSocketPath("the node has no quorum, or does not answer"));
+            var results =
+                await Task.WhenAll(answer.Orders.Select(order => TryEndBranchAsync(store, order, cancellation)))
+                    .ConfigureAwait(false);
+            BranchReport[] endedBranches = [.. results.OfType<BranchReport>()];
+            reports = [.. endedBranches, .. reports.Skip(TransactionLimits.Branches)];
+            endedCount += endedBranches.Length;
         }
 
-        return ended;
+        return endedCount;
     }
 
     /// <summary>Lists the transactions that the cluster has not finished. Only an administrator may see them.</summary>
     public async Task<IReadOnlyList<TransactionInfo>> ListAsync(CancellationToken cancellation = default)
     {
         var entries = await _state.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false);
-        return TransactionInfo.Read(entries);
+        return TransactionInfo.ParseEntries(entries);
     }
 
     /// <summary>
@@ -190,13 +192,13 @@ public sealed class ClusterTransactions : IClusterTransactions
     public async Task<bool> ResolveAsync(string id, CancellationToken cancellation = default)
     {
         var transactions = await ListAsync(cancellation).ConfigureAwait(false);
-        var known = transactions
+        var resolvable = transactions
             .Where(each => each.Id == id)
             .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt))
             .ToArray();
-        foreach (var key in known.SelectMany(each => each.Keys))
+        foreach (var key in resolvable.SelectMany(each => each.Keys))
             await _state.RemoveAsync(key, cancellation).ConfigureAwait(false);
-        return known.Length > 0;
+        return resolvable.Length > 0;
     }
 
     /// <summary>
@@ -209,8 +211,9 @@ public sealed class ClusterTransactions : IClusterTransactions
         var transactions = await ListAsync(cancellation).ConfigureAwait(false);
         var inDoubt = transactions.FirstOrDefault(
             each => each.Id == id && each.Progress == TransactionProgress.InDoubt);
-        if (inDoubt?.Superior is not { } own) return false;
-        return await AsStore(own.Participant).DecideAsync(own.Branch, isCommit, isHeuristic: true, cancellation)
+        if (inDoubt?.Superior is not { } superior) return false;
+        return await AsStore(superior.Participant)
+            .DecideAsync(superior.Branch, isCommit, isHeuristic: true, cancellation)
             .ConfigureAwait(false);
     }
 
@@ -228,15 +231,15 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// Commits or rolls back a branch. Returns null if that must be retried later, because the branch's client may
     /// still have it open.
     /// </summary>
-    private static async Task<BranchReport?> TryEndAsync(
+    private static async Task<BranchReport?> TryEndBranchAsync(
         ITransactionStore store, BranchOrder order, CancellationToken cancellation)
     {
         try
         {
-            var isMeant = order.Action == BranchAction.Commit
+            var matchesDecision = order.Action == BranchAction.Commit
                 ? await store.CommitAsync(order.Branch, cancellation).ConfigureAwait(false)
                 : await store.RollbackAsync(order.Branch, cancellation).ConfigureAwait(false);
-            var state = isMeant ? BranchState.Done : BranchState.Contradicted;
+            var state = matchesDecision ? BranchState.Done : BranchState.Contradicted;
             return new BranchReport(order.Participant, order.Branch, state);
         }
         catch (Exception fault) when (fault is not OperationCanceledException)

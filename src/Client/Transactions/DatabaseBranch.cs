@@ -8,7 +8,7 @@ public sealed class DatabaseBranch : ITransactionBranch
     private readonly DatabaseStore _store;
     private readonly string _name;
     private bool _isPrepared;
-    private bool _isOver;
+    private bool _hasEnded;
 
     internal DatabaseBranch(DatabaseStore store, DbConnection connection, string name)
     {
@@ -25,7 +25,7 @@ public sealed class DatabaseBranch : ITransactionBranch
     {
         var vote = await _store.PrepareAsync(Connection, _name, cancellation).ConfigureAwait(false);
         _isPrepared = vote == BranchVote.Prepared;
-        _isOver = !_isPrepared;
+        _hasEnded = !_isPrepared;
         return vote;
     }
 
@@ -36,12 +36,12 @@ public sealed class DatabaseBranch : ITransactionBranch
         {
             await _store.CommitAtOnceAsync(Connection, _name, cancellation).ConfigureAwait(false);
         }
-        catch (DbException fault) when (IsRefusal(fault.SqlState))
+        catch (DbException fault) when (IsProofOfRollback(fault.SqlState))
         {
             throw new TransactionRolledBackException(fault.Message);
         }
 
-        _isOver = true;
+        _hasEnded = true;
     }
 
     /// <inheritdoc/>
@@ -60,8 +60,8 @@ public sealed class DatabaseBranch : ITransactionBranch
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (!_isOver) await _store.LeaveAsync(Connection).ConfigureAwait(false);
-        _isOver = true;
+        if (!_hasEnded) await _store.LeaveAsync(Connection).ConfigureAwait(false);
+        _hasEnded = true;
         await Connection.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -70,7 +70,7 @@ public sealed class DatabaseBranch : ITransactionBranch
     /// transaction that had already failed, or an explicit rollback code (class 40 and XA_RB*). Any other error may
     /// have occurred after the commit record was written, like PostgreSQL's PANIC 58030 for a failed fsync.
     /// </summary>
-    private static bool IsRefusal(string? state) => state switch
+    private static bool IsProofOfRollback(string? sqlState) => sqlState switch
     {
         "40003" => false, // Statement completion unknown.
         ['2', '3', _, _, _] => true, // Integrity constraint violation.
@@ -82,8 +82,8 @@ public sealed class DatabaseBranch : ITransactionBranch
 
     private async Task<bool> EndAsync(bool isCommit, CancellationToken cancellation)
     {
-        var isMeant = await _store.EndAsync(Connection, _name, isCommit, cancellation).ConfigureAwait(false);
-        _isOver = true;
-        return isMeant;
+        var matchesDecision = await _store.EndAsync(Connection, _name, isCommit, cancellation).ConfigureAwait(false);
+        _hasEnded = true;
+        return matchesDecision;
     }
 }

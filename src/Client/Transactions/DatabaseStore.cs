@@ -17,15 +17,15 @@ public abstract class DatabaseStore(string name, DbDataSource source) : ITransac
     public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation)
     {
         var connection = await source.OpenConnectionAsync(cancellation).ConfigureAwait(false);
-        var begun = new DatabaseBranch(this, connection, branch);
+        var databaseBranch = new DatabaseBranch(this, connection, branch);
         try
         {
-            await BeginAsync(begun.Connection, branch, cancellation).ConfigureAwait(false);
-            return begun;
+            await BeginAsync(databaseBranch.Connection, branch, cancellation).ConfigureAwait(false);
+            return databaseBranch;
         }
         catch
         {
-            await begun.DisposeAsync().ConfigureAwait(false);
+            await databaseBranch.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -68,9 +68,9 @@ public abstract class DatabaseStore(string name, DbDataSource source) : ITransac
     protected abstract Task<IReadOnlyList<string>> ListPreparedAsync(
         DbConnection connection, CancellationToken cancellation);
 
-    private async Task<T> WithConnectionAsync<T>(Func<DbConnection, Task<T>> use, CancellationToken cancellation)
+    private async Task<T> WithConnectionAsync<T>(Func<DbConnection, Task<T>> operation, CancellationToken cancellation)
     {
         var connection = await source.OpenConnectionAsync(cancellation).ConfigureAwait(false);
-        await using (connection.ConfigureAwait(false)) return await use(connection).ConfigureAwait(false);
+        await using (connection.ConfigureAwait(false)) return await operation(connection).ConfigureAwait(false);
     }
 }

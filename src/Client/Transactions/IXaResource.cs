@@ -64,7 +64,7 @@ public sealed record Xid(int Format, string Transaction, string Qualifier)
     public const int OcfFormat = 0x4f6366;
 
     /// <summary>Converts a branch name of the form <c>TRANSACTION/QUALIFIER</c> into an XA id.</summary>
-    internal static Xid Of(string branch) => branch.Split('/', 2) is [var transaction, var qualifier]
+    internal static Xid FromBranchName(string branch) => branch.Split('/', 2) is [var transaction, var qualifier]
         ? new Xid(OcfFormat, transaction, qualifier)
         : throw new ArgumentException($"'{branch}' is no branch of a cluster", nameof(branch));
 }

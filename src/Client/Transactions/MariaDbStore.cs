@@ -13,25 +13,25 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     /// The XA format id that distinguishes Ocf's branches from those of other transaction managers:
     /// <see cref="Xid.OcfFormat"/> in decimal.
     /// </summary>
-    private const string Format = "5202790";
+    private const string FormatId = "5202790";
 
     /// <summary>The SQLSTATE for a branch that has ended, or belongs to another connection.</summary>
-    private const string Missing = "XAE04";
+    private const string UnknownXidSqlState = "XAE04";
 
     /// <summary>The SQLSTATE for a branch that changed nothing, and ended with its connection.</summary>
-    private const string Over = "XA100";
+    private const string RolledBackSqlState = "XA100";
 
     /// <inheritdoc/>
     protected internal override Task BeginAsync(
         DbConnection connection, string branch, CancellationToken cancellation) =>
-        connection.RunAsync($"XA START {Quote(branch)}", cancellation);
+        connection.ExecuteAsync($"XA START {FormatXid(branch)}", cancellation);
 
     /// <inheritdoc/>
     protected internal override async Task<BranchVote> PrepareAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        await connection.RunAsync($"XA END {Quote(branch)}", cancellation).ConfigureAwait(false);
-        await connection.RunAsync($"XA PREPARE {Quote(branch)}", cancellation).ConfigureAwait(false);
+        await connection.ExecuteAsync($"XA END {FormatXid(branch)}", cancellation).ConfigureAwait(false);
+        await connection.ExecuteAsync($"XA PREPARE {FormatXid(branch)}", cancellation).ConfigureAwait(false);
         return BranchVote.Prepared;
     }
 
@@ -39,8 +39,8 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     protected internal override async Task CommitAtOnceAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        await connection.AskBeforeCommitAsync($"XA END {Quote(branch)}", cancellation).ConfigureAwait(false);
-        await connection.RunAsync($"XA COMMIT {Quote(branch)} ONE PHASE", cancellation).ConfigureAwait(false);
+        await connection.QueryBeforeCommitAsync($"XA END {FormatXid(branch)}", cancellation).ConfigureAwait(false);
+        await connection.ExecuteAsync($"XA COMMIT {FormatXid(branch)} ONE PHASE", cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -49,10 +49,10 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     {
         try
         {
-            var sql = $"XA {(isCommit ? "COMMIT" : "ROLLBACK")} {Quote(branch)}";
-            await connection.RunAsync(sql, cancellation).ConfigureAwait(false);
+            var sql = $"XA {(isCommit ? "COMMIT" : "ROLLBACK")} {FormatXid(branch)}";
+            await connection.ExecuteAsync(sql, cancellation).ConfigureAwait(false);
         }
-        catch (DbException fault) when (fault.SqlState is Missing or Over)
+        catch (DbException fault) when (fault.SqlState is UnknownXidSqlState or RolledBackSqlState)
         {
             // No other connection can end a branch while the connection that prepared it is still open. So the error
             // counts as success only if the branch is no longer listed as prepared.
@@ -71,7 +71,7 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     {
         try
         {
-            await connection.RunAsync("KILL CONNECTION_ID()", cancellation: default).ConfigureAwait(false);
+            await connection.ExecuteAsync("KILL CONNECTION_ID()", cancellation: default).ConfigureAwait(false);
         }
         catch (Exception fault) when (fault is DbException or InvalidOperationException)
         {
@@ -84,24 +84,24 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
         DbConnection connection, CancellationToken cancellation)
     {
         // The columns are formatID, gtrid_length, bqual_length and data, which is the gtrid followed by the bqual.
-        var rows = await connection.AskAsync("XA RECOVER", cancellation).ConfigureAwait(false);
+        var rows = await connection.QueryAsync("XA RECOVER", cancellation).ConfigureAwait(false);
         return
         [
             .. from row in rows
-               where row[0] == Format
-               let end = int.Parse(row[1], CultureInfo.InvariantCulture)
-               select $"{row[3][..end]}/{row[3][end..]}",
+               where row[0] == FormatId
+               let gtridLength = int.Parse(row[1], CultureInfo.InvariantCulture)
+               select $"{row[3][..gtridLength]}/{row[3][gtridLength..]}",
         ];
     }
 
     /// <summary>
     /// Formats a branch name as an XA id. XA takes the name in two parts, and later returns them without the separator.
     /// </summary>
-    private static string Quote(string branch)
+    private static string FormatXid(string branch)
     {
-        var end = branch.IndexOf('/', StringComparison.Ordinal);
-        return $"X'{HexOf(branch[..end])}',X'{HexOf(branch[(end + 1)..])}',{Format}";
+        var slash = branch.IndexOf('/', StringComparison.Ordinal);
+        return $"X'{ToHex(branch[..slash])}',X'{ToHex(branch[(slash + 1)..])}',{FormatId}";
     }
 
-    private static string HexOf(string text) => Convert.ToHexString(Encoding.UTF8.GetBytes(text));
+    private static string ToHex(string text) => Convert.ToHexString(Encoding.UTF8.GetBytes(text));
 }

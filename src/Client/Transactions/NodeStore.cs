@@ -31,7 +31,7 @@ public sealed class NodeStore : ITransactionStore
     /// <inheritdoc/>
     public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation)
     {
-        var response = await AskAsync<BranchesTold>(new ListBranches(), cancellation).ConfigureAwait(false);
+        var response = await SendRequestAsync<BranchesTold>(new ListBranches(), cancellation).ConfigureAwait(false);
         return response.Branches;
     }
 
@@ -44,20 +44,20 @@ public sealed class NodeStore : ITransactionStore
         EndAsync(new EndBranch(branch, IsCommit: false), cancellation);
 
     /// <summary>Sends one request on a new connection, and returns its answer.</summary>
-    internal async Task<T> AskAsync<T>(ClientRequest request, CancellationToken cancellation)
+    internal async Task<T> SendRequestAsync<T>(ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         if (request is PrepareBranch { IsRetry: true })
             await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        await connection.SendAsync(request, cancellation).ConfigureAwait(false);
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         return response?.Answer as T ?? throw new OutcomeUnknownException(connection.WhyUnanswered);
     }
 
-    private async Task<bool> EndAsync(EndBranch end, CancellationToken cancellation)
+    private async Task<bool> EndAsync(EndBranch request, CancellationToken cancellation)
     {
-        var response = await AskAsync<BranchTold>(end, cancellation).ConfigureAwait(false);
+        var response = await SendRequestAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
         return response.State == BranchState.Done;
     }
 }

@@ -12,7 +12,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     private readonly string _branch;
 
     // The branch name cannot serve as this key, because an XA transaction manager may reuse names.
-    private readonly string _idempotencyKey = ClientEnvironment.NewName();
+    private readonly string _idempotencyKey = ClientEnvironment.NewUniqueName();
     private readonly SortedDictionary<string, StoreValue> _reads = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
 
@@ -29,8 +29,9 @@ public sealed class NodeStoreBranch : ITransactionBranch
     public async Task<string?> GetAsync(string key, CancellationToken cancellation = default)
     {
         if (_writes.TryGetValue(key, out var written)) return written;
-        if (_reads.TryGetValue(key, out var known)) return known.Value;
-        var response = await _store.AskAsync<StoreTold>(new ReadStore([key]), cancellation).ConfigureAwait(false);
+        if (_reads.TryGetValue(key, out var cached)) return cached.Value;
+        var response =
+            await _store.SendRequestAsync<StoreTold>(new ReadStore([key]), cancellation).ConfigureAwait(false);
         var entry = response.Entries[0];
         _reads[key] = entry;
         return entry.Value;
@@ -44,13 +45,13 @@ public sealed class NodeStoreBranch : ITransactionBranch
     /// <inheritdoc/>
     public async Task<BranchVote> PrepareAsync(CancellationToken cancellation)
     {
-        var state = await PrepareAsync(isAlone: false, cancellation).ConfigureAwait(false);
+        var state = await PrepareAsync(isOnePhase: false, cancellation).ConfigureAwait(false);
         return state == BranchState.ReadOnly ? BranchVote.ReadOnly : BranchVote.Prepared;
     }
 
     /// <inheritdoc/>
     /// <remarks>It can be called again after an unknown outcome: the store commits the branch at most once.</remarks>
-    public Task CommitAtOnceAsync(CancellationToken cancellation) => PrepareAsync(isAlone: true, cancellation);
+    public Task CommitAtOnceAsync(CancellationToken cancellation) => PrepareAsync(isOnePhase: true, cancellation);
 
     /// <inheritdoc/>
     public Task<bool> CommitAsync(CancellationToken cancellation) => _store.CommitAsync(_branch, cancellation);
@@ -62,13 +63,13 @@ public sealed class NodeStoreBranch : ITransactionBranch
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>Sends the reads and writes to the store, which prepares them, or commits them in one phase.</summary>
-    private async Task<BranchState> PrepareAsync(bool isAlone, CancellationToken cancellation)
+    private async Task<BranchState> PrepareAsync(bool isOnePhase, CancellationToken cancellation)
     {
         StoreRead[] reads = [.. _reads.Select(read => new StoreRead(read.Key, read.Value.Version))];
         StoreWrite[] writes = [.. _writes.Select(write => new StoreWrite(write.Key, write.Value))];
-        var request = new PrepareBranch(_branch, reads, writes, isAlone, _idempotencyKey, IsRetry: _mayBeCommitted);
-        _mayBeCommitted |= isAlone;
-        var response = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
+        var request = new PrepareBranch(_branch, reads, writes, isOnePhase, _idempotencyKey, IsRetry: _mayBeCommitted);
+        _mayBeCommitted |= isOnePhase;
+        var response = await _store.SendRequestAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
         if (response.State == BranchState.Unreachable) throw new OutcomeUnknownException(response.Why);
         if (response.State == BranchState.Refused) throw new TransactionRolledBackException(response.Why);
         return response.State;

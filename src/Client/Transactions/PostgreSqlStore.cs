@@ -11,12 +11,12 @@ namespace Ocf.Client;
 public sealed class PostgreSqlStore(string name, DbDataSource source) : DatabaseStore(name, source)
 {
     /// <summary>The SQLSTATE for a prepared transaction that does not exist.</summary>
-    private const string Missing = "42704";
+    private const string UndefinedObjectSqlState = "42704";
 
     /// <summary>
     /// An SQL expression that infers from the transaction's locks how it has used foreign tables: none, read or write.
     /// </summary>
-    private const string ForeignUse =
+    private const string ForeignTableUseSql =
         "(SELECT coalesce(max(CASE mode WHEN 'AccessShareLock' THEN 'read' ELSE 'write' END), 'none') "
         + "FROM pg_foreign_table JOIN pg_locks ON relation = ftrelid AND pid = pg_backend_pid() "
         + "WHERE EXISTS (SELECT FROM pg_foreign_table))";
@@ -24,12 +24,12 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     /// <summary>
     /// The PostgreSQL transaction id of each branch that this client prepared, for looking up how the branch ended.
     /// </summary>
-    private readonly ConcurrentDictionary<string, string> _numbers = new();
+    private readonly ConcurrentDictionary<string, string> _transactionIds = new();
 
     /// <inheritdoc/>
     protected internal override Task BeginAsync(
         DbConnection connection, string branch, CancellationToken cancellation) =>
-        connection.RunAsync("BEGIN", cancellation);
+        connection.ExecuteAsync("BEGIN", cancellation);
 
     /// <inheritdoc/>
     protected internal override async Task<BranchVote> PrepareAsync(
@@ -39,18 +39,18 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         // detects them all, by failing. But it also fails on a standby and for a reader of foreign tables, which need
         // no commit.
         const string sql = "SELECT pg_current_xact_id_if_assigned()::text, (pg_is_in_recovery() OR "
-            + $"current_setting('transaction_read_only')::bool AND {ForeignUse} = 'read')::text";
-        var rows = await connection.AskAsync(sql, cancellation).ConfigureAwait(false);
+            + $"current_setting('transaction_read_only')::bool AND {ForeignTableUseSql} = 'read')::text";
+        var rows = await connection.QueryAsync(sql, cancellation).ConfigureAwait(false);
         // The first column is the transaction id, or empty. The second says whether no commit is needed.
         var row = rows[0];
         if (row is ["", "true"])
         {
-            await connection.RunAsync("ROLLBACK", cancellation).ConfigureAwait(false);
+            await connection.ExecuteAsync("ROLLBACK", cancellation).ConfigureAwait(false);
             return BranchVote.ReadOnly;
         }
 
-        await connection.RunAsync($"PREPARE TRANSACTION {Quote(branch)}", cancellation).ConfigureAwait(false);
-        if (row[0] != "") _numbers[branch] = row[0];
+        await connection.ExecuteAsync($"PREPARE TRANSACTION {Quote(branch)}", cancellation).ConfigureAwait(false);
+        if (row[0] != "") _transactionIds[branch] = row[0];
         return BranchVote.Prepared;
     }
 
@@ -60,12 +60,12 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     {
         // Deferred triggers can raise any SQLSTATE, so they run before COMMIT. This also fails after a statement that
         // failed, where COMMIT would roll back without an error.
-        const string sql = $"SET CONSTRAINTS ALL IMMEDIATE; SELECT {ForeignUse}";
-        var rows = await connection.AskBeforeCommitAsync(sql, cancellation).ConfigureAwait(false);
+        const string sql = $"SET CONSTRAINTS ALL IMMEDIATE; SELECT {ForeignTableUseSql}";
+        var rows = await connection.QueryBeforeCommitAsync(sql, cancellation).ConfigureAwait(false);
         var foreignUse = rows[0][0];
         try
         {
-            await connection.RunAsync("COMMIT", cancellation).ConfigureAwait(false);
+            await connection.ExecuteAsync("COMMIT", cancellation).ConfigureAwait(false);
         }
         catch (DbException fault) when (foreignUse == "write")
         {
@@ -77,25 +77,25 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     protected internal override async Task<bool> EndAsync(
         DbConnection connection, string branch, bool isCommit, CancellationToken cancellation)
     {
-        var isMeant = true;
+        var matchesDecision = true;
         try
         {
             var sql = $"{(isCommit ? "COMMIT" : "ROLLBACK")} PREPARED {Quote(branch)}";
-            await connection.RunAsync(sql, cancellation).ConfigureAwait(false);
+            await connection.ExecuteAsync(sql, cancellation).ConfigureAwait(false);
         }
-        catch (DbException fault) when (fault.SqlState == Missing)
+        catch (DbException fault) when (fault.SqlState == UndefinedObjectSqlState)
         {
             // Another client has ended the branch first, or an administrator has rolled it back by hand.
-            if (isCommit && _numbers.TryGetValue(branch, out var number))
+            if (isCommit && _transactionIds.TryGetValue(branch, out var transactionId))
             {
-                var status = await connection.AskAsync($"SELECT pg_xact_status('{number}')", cancellation)
+                var status = await connection.QueryAsync($"SELECT pg_xact_status('{transactionId}')", cancellation)
                     .ConfigureAwait(false);
-                isMeant = status[0][0] != "aborted";
+                matchesDecision = status[0][0] != "aborted";
             }
         }
 
-        _numbers.TryRemove(branch, out _);
-        return isMeant;
+        _transactionIds.TryRemove(branch, out _);
+        return matchesDecision;
     }
 
     /// <inheritdoc/>
@@ -103,7 +103,7 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         DbConnection connection, CancellationToken cancellation)
     {
         const string sql = "SELECT gid FROM pg_prepared_xacts WHERE database = current_database()";
-        var rows = await connection.AskAsync(sql, cancellation).ConfigureAwait(false);
+        var rows = await connection.QueryAsync(sql, cancellation).ConfigureAwait(false);
         return [.. rows.Select(row => row[0])];
     }
 

@@ -26,12 +26,13 @@ public sealed class SubordinateBranch : ITransactionBranch
     public async Task<BranchVote> PrepareAsync(CancellationToken cancellation)
     {
         var superior = new SuperiorBranch(_store.Name, _branch);
-        var outcome = await Transaction.RunAsync(superior, cancellation).ConfigureAwait(false);
+        var outcome = await Transaction.RunCommitProtocolAsync(superior, cancellation).ConfigureAwait(false);
         return outcome == TransactionOutcome.Prepared ? BranchVote.Prepared : BranchVote.ReadOnly;
     }
 
     /// <inheritdoc/>
-    public Task CommitAtOnceAsync(CancellationToken cancellation) => Transaction.RunAsync(superior: null, cancellation);
+    public Task CommitAtOnceAsync(CancellationToken cancellation) =>
+        Transaction.RunCommitProtocolAsync(superior: null, cancellation);
 
     /// <inheritdoc/>
     public async Task<bool> CommitAsync(CancellationToken cancellation)
@@ -39,7 +40,7 @@ public sealed class SubordinateBranch : ITransactionBranch
         if (!Transaction.IsPrepared) throw new InvalidOperationException("the branch is not prepared");
         // Record the decision in the cluster first, and then apply it to the stores.
         if (!await _store.CommitAsync(_branch, cancellation).ConfigureAwait(false)) return false;
-        return await Transaction.FinishAsync(BranchAction.Commit, cancellation).ConfigureAwait(false);
+        return await Transaction.ApplyDecisionAsync(BranchAction.Commit, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -53,7 +54,7 @@ public sealed class SubordinateBranch : ITransactionBranch
         }
 
         if (!await _store.RollbackAsync(_branch, cancellation).ConfigureAwait(false)) return false;
-        return await Transaction.FinishAsync(BranchAction.Rollback, cancellation).ConfigureAwait(false);
+        return await Transaction.ApplyDecisionAsync(BranchAction.Rollback, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>

@@ -36,7 +36,7 @@ public sealed class SubordinateStore : ITransactionStore
     /// <inheritdoc/>
     public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation)
     {
-        var answer = await AskAsync(new ListSubordinates(Name), cancellation).ConfigureAwait(false);
+        var answer = await SendRequestAsync(new ListSubordinates(Name), cancellation).ConfigureAwait(false);
         return ((SubordinatesListed)answer).Branches;
     }
 
@@ -57,18 +57,19 @@ public sealed class SubordinateStore : ITransactionStore
         string branch, bool isCommit, bool isHeuristic, CancellationToken cancellation)
     {
         var request = new DecideSubordinate(Name, branch, isCommit, isHeuristic);
-        var answer = await AskAsync(request, cancellation).ConfigureAwait(false);
+        var answer = await SendRequestAsync(request, cancellation).ConfigureAwait(false);
         return answer is TransactionTold { Outcome: TransactionOutcome.Committed or TransactionOutcome.RolledBack };
     }
 
-    private async Task<Message> AskAsync(ClientRequest request, CancellationToken cancellation)
+    private async Task<Message> SendRequestAsync(ClientRequest request, CancellationToken cancellation)
     {
         using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        await connection.SendAsync(request, cancellation).ConfigureAwait(false);
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         var answer = response?.Answer;
         if (answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable })
-            throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"));
+            throw new NodeUnavailableException(
+                _state.Link.WithSocketPath("the node has no quorum, or does not answer"));
         return answer;
     }
 }

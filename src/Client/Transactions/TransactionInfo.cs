@@ -52,39 +52,40 @@ public sealed record TransactionInfo(
     internal static string Describe(string client) => $"{ClientEnvironment.Time.GetUtcNow():s}Z {client}";
 
     /// <summary>Builds the list of unfinished transactions from their entries in the replicated state.</summary>
-    internal static IReadOnlyList<TransactionInfo> Read(IReadOnlyList<Entry> entries)
+    internal static IReadOnlyList<TransactionInfo> ParseEntries(IReadOnlyList<Entry> entries)
     {
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
-        TransactionInfo[] subordinates = [.. ReadSubordinates(entries, domain)];
-        var inDoubt = subordinates.Where(each => each.Progress == TransactionProgress.InDoubt).Select(each => each.Id);
+        TransactionInfo[] subordinates = [.. ParseSubordinates(entries, domain)];
+        var inDoubtIds =
+            subordinates.Where(each => each.Progress == TransactionProgress.InDoubt).Select(each => each.Id);
         var open =
             from entry in entries
             where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
             let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
-            select Of(id, TransactionProgress.Open, [entry], stores: []);
-        var committing = ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
-            .ExceptBy(inDoubt, each => each.Id);
+            select Create(id, TransactionProgress.Open, [entry], stores: []);
+        var committing = ParseBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
+            .ExceptBy(inDoubtIds, each => each.Id);
         var contradicted =
-            ReadBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted);
+            ParseBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted);
         return [.. subordinates, .. open, .. committing, .. contradicted];
     }
 
-    private static IEnumerable<TransactionInfo> ReadSubordinates(IReadOnlyList<Entry> entries, string domain)
+    private static IEnumerable<TransactionInfo> ParseSubordinates(IReadOnlyList<Entry> entries, string domain)
     {
         foreach (var entry in entries)
         {
-            if (SubordinateEntry.Read(entry.Key, entry.Value) is not { } known) continue;
-            var progress = known.State switch
+            if (SubordinateEntry.Read(entry.Key, entry.Value) is not { } subordinate) continue;
+            var progress = subordinate.State switch
             {
                 SubordinateState.Prepared => TransactionProgress.InDoubt,
                 SubordinateState.Committed => TransactionProgress.CommittedByHand,
                 SubordinateState.RolledBack => TransactionProgress.RolledBackByHand,
                 _ => TransactionProgress.Contradicted,
             };
-            var id = TransactionEntries.BranchPrefixOf(domain) + known.Name;
+            var id = TransactionEntries.BranchPrefixOf(domain) + subordinate.Name;
             // The rest of the key is the name that the superior uses for this cluster, and then its branch name.
             var parts = entry.Key[TransactionEntries.SubordinatePrefix.Length..].Split(TransactionEntries.Separator, 2);
-            var transaction = Of(id, progress, [entry with { Value = known.Text }], stores: []);
+            var transaction = Create(id, progress, [entry with { Value = subordinate.Text }], stores: []);
             yield return transaction with { Superior = new SuperiorBranch(parts[0], parts[^1]) };
         }
     }
@@ -93,26 +94,26 @@ public sealed record TransactionInfo(
     /// Groups the branch entries under a prefix by transaction. After the prefix, a key has the store's name and then
     /// the transaction's id.
     /// </summary>
-    private static IEnumerable<TransactionInfo> ReadBranches(
+    private static IEnumerable<TransactionInfo> ParseBranches(
         IReadOnlyList<Entry> entries, string prefix, TransactionProgress progress) =>
         from entry in entries
         where entry.Key.StartsWith(prefix, StringComparison.Ordinal)
         let parts = entry.Key[prefix.Length..].Split(TransactionEntries.Separator, 3)
         group (Entry: entry, Store: parts[0]) by parts[1] into branches
-        select Of(
+        select Create(
             branches.Key, progress, [.. branches.Select(branch => branch.Entry)],
             [.. branches.Select(branch => branch.Store)]);
 
-    private static TransactionInfo Of(
+    private static TransactionInfo Create(
         string id, TransactionProgress progress, IReadOnlyList<Entry> entries, IReadOnlyList<string> stores)
     {
         var entry = entries[0];
         // The value normally comes from Describe: a timestamp, a space, and the client's name.
         var words = entry.Value.Split(' ', 2);
-        var isDated = DateTimeOffset.TryParse(
+        var hasTimestamp = DateTimeOffset.TryParse(
             words[0], CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var began);
-        DateTimeOffset? startTime = isDated ? began : null;
-        var program = isDated ? words[^1] : entry.Value;
+        DateTimeOffset? startTime = hasTimestamp ? began : null;
+        var program = hasTimestamp ? words[^1] : entry.Value;
         return new TransactionInfo(id, progress, startTime, program, entry.Holder, stores)
         {
             Keys = [.. entries.Select(each => each.Key)],

@@ -8,11 +8,11 @@ namespace Ocf.Client;
 public sealed class XaBranch : ITransactionBranch
 {
     private readonly Xid _xid;
-    private readonly Func<CancellationToken, Task<IXaResource>> _open;
-    private readonly List<IXaResource> _joined = [];
+    private readonly Func<CancellationToken, Task<IXaResource>> _openConnection;
+    private readonly List<IXaResource> _joinedConnections = [];
 
     // The connections that are associated with the branch, each with whether it has suspended its work.
-    private readonly List<(IXaResource Connection, bool IsSuspended)> _working = [];
+    private readonly List<(IXaResource Connection, bool IsSuspended)> _associations = [];
 
     // The branch is started but not prepared. Recovery would not find it, so this client must roll it back.
     private bool _isUnprepared;
@@ -20,11 +20,11 @@ public sealed class XaBranch : ITransactionBranch
     // A call has failed, so work that the client believes is done may be missing.
     private bool _isRollbackOnly;
 
-    internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open)
+    internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> openConnection)
     {
         _xid = xid;
         Resource = resource;
-        _open = open;
+        _openConnection = openConnection;
     }
 
     /// <summary>The connection that has begun the branch. The work on it belongs to the transaction.</summary>
@@ -34,12 +34,12 @@ public sealed class XaBranch : ITransactionBranch
     /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
     public async Task<IXaResource> JoinAsync(CancellationToken cancellation = default)
     {
-        if (_working.Count == 0) throw new InvalidOperationException("the work in the branch has ended");
-        var connection = await _open(cancellation).ConfigureAwait(false);
-        _joined.Add(connection);
-        await ChangeAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Join, cancellation))
+        if (_associations.Count == 0) throw new InvalidOperationException("the work in the branch has ended");
+        var connection = await _openConnection(cancellation).ConfigureAwait(false);
+        _joinedConnections.Add(connection);
+        await ChangeAssociationAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Join, cancellation))
             .ConfigureAwait(false);
-        _working.Add((connection, false));
+        _associations.Add((connection, false));
         return connection;
     }
 
@@ -47,21 +47,22 @@ public sealed class XaBranch : ITransactionBranch
     /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
     public async Task SuspendAsync(IXaResource connection, CancellationToken cancellation = default)
     {
-        var place = _working.IndexOf((connection, false));
-        if (place < 0) throw new InvalidOperationException("the connection does not work for the branch");
-        await ChangeAsync("xa_end", () => connection.EndAsync(_xid, XaEnd.Suspend, cancellation)).ConfigureAwait(false);
-        _working[place] = (connection, true);
+        var index = _associations.IndexOf((connection, false));
+        if (index < 0) throw new InvalidOperationException("the connection does not work for the branch");
+        await ChangeAssociationAsync("xa_end", () => connection.EndAsync(_xid, XaEnd.Suspend, cancellation))
+            .ConfigureAwait(false);
+        _associations[index] = (connection, true);
     }
 
     /// <summary>Resumes the work of a suspended connection in the branch.</summary>
     /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
     public async Task ResumeAsync(IXaResource connection, CancellationToken cancellation = default)
     {
-        var place = _working.IndexOf((connection, true));
-        if (place < 0) throw new InvalidOperationException("the connection has not suspended the branch");
-        await ChangeAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Resume, cancellation))
+        var index = _associations.IndexOf((connection, true));
+        if (index < 0) throw new InvalidOperationException("the connection has not suspended the branch");
+        await ChangeAssociationAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Resume, cancellation))
             .ConfigureAwait(false);
-        _working[place] = (connection, false);
+        _associations[index] = (connection, false);
     }
 
     /// <inheritdoc/>
@@ -75,8 +76,8 @@ public sealed class XaBranch : ITransactionBranch
         {
             XaCode.Ok => BranchVote.Prepared,
             XaCode.ReadOnly => BranchVote.ReadOnly,
-            XaCode.UnknownXid => throw RolledBack("xa_prepare", code),
-            _ => throw FaultOf("xa_prepare", code),
+            XaCode.UnknownXid => throw CreateRollbackException("xa_prepare", code),
+            _ => throw CreateException("xa_prepare", code),
         };
     }
 
@@ -93,10 +94,11 @@ public sealed class XaBranch : ITransactionBranch
         if (code is XaCode.Ok or XaCode.HeuristicCommit) return;
         throw code switch
         {
-            XaCode.HeuristicRollback or XaCode.ResourceError or XaCode.UnknownXid => RolledBack("xa_commit", code),
+            XaCode.HeuristicRollback or XaCode.ResourceError or XaCode.UnknownXid =>
+                CreateRollbackException("xa_commit", code),
             XaCode.HeuristicMixed or XaCode.HeuristicHazard =>
                 new TransactionMixedException($"xa_commit has returned {code}"),
-            _ => FaultOf("xa_commit", code),
+            _ => CreateException("xa_commit", code),
         };
     }
 
@@ -113,7 +115,7 @@ public sealed class XaBranch : ITransactionBranch
     /// <inheritdoc/>
     public async Task<bool> RollbackAsync(CancellationToken cancellation)
     {
-        while (TakeWorking() is { } connection)
+        while (PopAssociation() is { } connection)
             await connection.EndAsync(_xid, XaEnd.Fail, cancellation).ConfigureAwait(false);
         _isUnprepared = false;
         var code = await Resource.RollbackAsync(_xid, cancellation).ConfigureAwait(false);
@@ -126,14 +128,14 @@ public sealed class XaBranch : ITransactionBranch
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await using var closing = Resource.ConfigureAwait(false);
+        await using var resourceDisposal = Resource.ConfigureAwait(false);
         try
         {
             if (_isUnprepared) await RollbackAsync(default).ConfigureAwait(false);
         }
         finally
         {
-            foreach (var connection in _joined) await connection.DisposeAsync().ConfigureAwait(false);
+            foreach (var connection in _joinedConnections) await connection.DisposeAsync().ConfigureAwait(false);
         }
     }
 
@@ -141,37 +143,37 @@ public sealed class XaBranch : ITransactionBranch
     {
         var code = await Resource.StartAsync(_xid, XaStart.New, cancellation).ConfigureAwait(false);
         _isUnprepared = code == XaCode.Ok || IsRollback(code);
-        if (code != XaCode.Ok) throw FaultOf("xa_start", code);
-        _working.Add((Resource, false));
+        if (code != XaCode.Ok) throw CreateException("xa_start", code);
+        _associations.Add((Resource, false));
     }
 
     /// <summary>Joins, suspends or resumes a connection. If that fails, the branch can only be rolled back.</summary>
-    private async Task ChangeAsync(string call, Func<Task<XaCode>> ask)
+    private async Task ChangeAssociationAsync(string functionName, Func<Task<XaCode>> invoke)
     {
         // Set the flag before the call, so that an exception invalidates the branch just as an error code does.
-        var wasSpoilt = _isRollbackOnly;
+        var wasRollbackOnly = _isRollbackOnly;
         _isRollbackOnly = true;
-        var code = await ask().ConfigureAwait(false);
-        if (code != XaCode.Ok) throw FaultOf(call, code);
-        _isRollbackOnly = wasSpoilt;
+        var code = await invoke().ConfigureAwait(false);
+        if (code != XaCode.Ok) throw CreateException(functionName, code);
+        _isRollbackOnly = wasRollbackOnly;
     }
 
     /// <summary>Removes and returns the last associated connection; null if there is none.</summary>
-    private IXaResource? TakeWorking()
+    private IXaResource? PopAssociation()
     {
-        if (_working is not [.., var (connection, _)]) return null;
-        _working.RemoveAt(_working.Count - 1);
+        if (_associations is not [.., var (connection, _)]) return null;
+        _associations.RemoveAt(_associations.Count - 1);
         return connection;
     }
 
     private async Task EndWorkAsync(CancellationToken cancellation)
     {
         if (_isRollbackOnly) throw new TransactionRolledBackException("a connection could not join, suspend or resume");
-        while (TakeWorking() is { } connection)
+        while (PopAssociation() is { } connection)
         {
             var code = await connection.EndAsync(_xid, XaEnd.Success, cancellation).ConfigureAwait(false);
             // Whatever the code is, nothing will prepare or commit the branch any more.
-            if (code != XaCode.Ok) throw RolledBack("xa_end", code);
+            if (code != XaCode.Ok) throw CreateRollbackException("xa_end", code);
         }
     }
 
@@ -189,9 +191,9 @@ public sealed class XaBranch : ITransactionBranch
 
     private static bool IsHeuristic(XaCode code) => code is >= XaCode.HeuristicMixed and <= XaCode.HeuristicHazard;
 
-    private static Exception FaultOf(string call, XaCode code) =>
-        IsRollback(code) ? RolledBack(call, code) : new XaException(call, code);
+    private static Exception CreateException(string functionName, XaCode code) =>
+        IsRollback(code) ? CreateRollbackException(functionName, code) : new XaException(functionName, code);
 
-    private static TransactionRolledBackException RolledBack(string call, XaCode code) =>
-        new($"{call} has returned {code}");
+    private static TransactionRolledBackException CreateRollbackException(string functionName, XaCode code) =>
+        new($"{functionName} has returned {code}");
 }

@@ -7,8 +7,8 @@ namespace Ocf.Client;
 public sealed class XaConnection : IXaResource
 {
     private readonly XaResourceManager _manager;
-    private readonly HashSet<XaWork> _suspended = [];
-    private XaWork? _active;
+    private readonly HashSet<XaBranchState> _suspended = [];
+    private XaBranchState? _active;
 
     internal XaConnection(XaResourceManager manager) => _manager = manager;
 
@@ -23,9 +23,10 @@ public sealed class XaConnection : IXaResource
         if (!Enum.IsDefined(how) || !XaResourceManager.IsValid(xid)) return XaCode.InvalidArgument;
         if (_active is not null) return XaCode.ProtocolError;
         if (how != XaStart.New)
-            return Enter(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+            return TryJoinOrResume(xid, how)
+                ?? await _manager.GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
 
-        var work = new XaWork();
+        var work = new XaBranchState();
         var code = await _manager.BeginAsync(xid, work, cancellation).ConfigureAwait(false);
         if (code == XaCode.Ok) _active = work;
         return code;
@@ -35,14 +36,14 @@ public sealed class XaConnection : IXaResource
     public async Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation)
     {
         if (!Enum.IsDefined(how)) return XaCode.InvalidArgument;
-        return Leave(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+        return TryEndOrSuspend(xid, how) ?? await _manager.GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public async Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation)
     {
         var code = await _manager.FinishAsync(xid, PrepareBranchAsync, cancellation).ConfigureAwait(false);
-        return code ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+        return code ?? await _manager.GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
 
         async Task<XaCode> PrepareBranchAsync(ITransactionBranch branch)
         {
@@ -56,15 +57,15 @@ public sealed class XaConnection : IXaResource
     {
         if (!isOnePhase)
             return await _manager.EndPreparedAsync(xid, isCommit: true, cancellation).ConfigureAwait(false);
-        var code = await FinishAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
+        var code = await FinishUnpreparedAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
             .ConfigureAwait(false);
-        return code ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+        return code ?? await _manager.GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public async Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation)
     {
-        var code = await FinishAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation)
+        var code = await FinishUnpreparedAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation)
             .ConfigureAwait(false);
         // Null means that the branch is not among the unprepared ones. The store may hold it as prepared.
         return code ?? await _manager.EndPreparedAsync(xid, isCommit: false, cancellation).ConfigureAwait(false);
@@ -74,7 +75,7 @@ public sealed class XaConnection : IXaResource
     /// Always returns an error code, because a cluster keeps a heuristic outcome until an administrator resolves it.
     /// </summary>
     public Task<XaCode> ForgetAsync(Xid xid, CancellationToken cancellation) =>
-        _manager.RefuseAsync(xid, cancellation);
+        _manager.GetRefusalCodeAsync(xid, cancellation);
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<Xid>> RecoverAsync(CancellationToken cancellation) =>
@@ -84,9 +85,9 @@ public sealed class XaConnection : IXaResource
     public ValueTask DisposeAsync()
     {
         lock (_manager.Gate)
-            foreach (var work in _suspended.Append(_active).OfType<XaWork>())
+            foreach (var work in _suspended.Append(_active).OfType<XaBranchState>())
             {
-                work.Connections--;
+                work.ConnectionCount--;
                 work.IsRollbackOnly = true;
             }
         _suspended.Clear();
@@ -96,7 +97,8 @@ public sealed class XaConnection : IXaResource
 
     /// <summary>Commits or rolls back an unprepared branch by calling <paramref name="finish"/>.</summary>
     /// <returns>Null if the manager has no such unprepared branch.</returns>
-    private Task<XaCode?> FinishAsync(Xid xid, Func<ITransactionBranch, Task> finish, CancellationToken cancellation) =>
+    private Task<XaCode?> FinishUnpreparedAsync(
+        Xid xid, Func<ITransactionBranch, Task> finish, CancellationToken cancellation) =>
         _manager.FinishAsync(
             xid,
             async branch =>
@@ -108,16 +110,16 @@ public sealed class XaConnection : IXaResource
 
     /// <summary>Joins or resumes a branch.</summary>
     /// <returns>Null if the XA state tables do not allow the call.</returns>
-    private XaCode? Enter(Xid xid, XaStart how)
+    private XaCode? TryJoinOrResume(Xid xid, XaStart how)
     {
         lock (_manager.Gate)
         {
             if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } work) return null;
             // A branch that this connection has suspended can only be resumed, and any other can only be joined.
             if (_suspended.Contains(work) != (how == XaStart.Resume)) return null;
-            if (_suspended.Remove(work)) work.Connections--;
+            if (_suspended.Remove(work)) work.ConnectionCount--;
             if (work.IsRollbackOnly) return XaCode.RolledBack;
-            work.Connections++;
+            work.ConnectionCount++;
             _active = work;
             return XaCode.Ok;
         }
@@ -125,7 +127,7 @@ public sealed class XaConnection : IXaResource
 
     /// <summary>Ends or suspends this connection's work in a branch.</summary>
     /// <returns>Null if the XA state tables do not allow the call.</returns>
-    private XaCode? Leave(Xid xid, XaEnd how)
+    private XaCode? TryEndOrSuspend(Xid xid, XaEnd how)
     {
         lock (_manager.Gate)
         {
@@ -144,7 +146,7 @@ public sealed class XaConnection : IXaResource
 
             work.IsRollbackOnly |= how == XaEnd.Fail;
             if (how == XaEnd.Suspend && !work.IsRollbackOnly) _suspended.Add(work);
-            else work.Connections--;
+            else work.ConnectionCount--;
             return work.IsRollbackOnly ? XaCode.RolledBack : XaCode.Ok;
         }
     }

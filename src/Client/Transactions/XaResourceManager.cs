@@ -21,15 +21,15 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// <summary>
     /// The maximum length in bytes of a global transaction id (<c>gtrid</c>) or a branch qualifier (<c>bqual</c>).
     /// </summary>
-    private const int MaxPart = 64;
+    private const int MaxIdPartBytes = 64;
 
     /// <summary>The prefix of the branch name of an XA id whose format is not Ocf's.</summary>
-    private const string OtherFormat = "xa";
+    private const string ForeignFormatPrefix = "xa";
 
     /// <summary>Guards <see cref="Unprepared"/> and the state of all connections.</summary>
     internal Lock Gate { get; } = new();
 
-    internal Dictionary<Xid, XaWork> Unprepared { get; } = [];
+    internal Dictionary<Xid, XaBranchState> Unprepared { get; } = [];
 
     /// <summary>Opens a connection, like <c>xa_open</c>.</summary>
     public XaConnection Open() => new(this);
@@ -38,7 +38,7 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// Begins a branch in the store, with the caller as its only connection. The id is reserved first, so that a
     /// concurrent call with the same id is refused, and is released again if the branch could not be begun.
     /// </summary>
-    internal async Task<XaCode> BeginAsync(Xid xid, XaWork work, CancellationToken cancellation)
+    internal async Task<XaCode> BeginAsync(Xid xid, XaBranchState work, CancellationToken cancellation)
     {
         lock (Gate)
         {
@@ -50,11 +50,11 @@ public sealed class XaResourceManager(ITransactionStore store)
         try
         {
             if (await IsPreparedAsync(xid, cancellation).ConfigureAwait(false)) return XaCode.DuplicateXid;
-            var branch = await store.BeginAsync(NameOf(xid), cancellation).ConfigureAwait(false);
+            var branch = await store.BeginAsync(ToBranchName(xid), cancellation).ConfigureAwait(false);
             lock (Gate)
             {
                 work.Branch = branch;
-                work.Connections = 1;
+                work.ConnectionCount = 1;
             }
             return XaCode.Ok;
         }
@@ -71,12 +71,12 @@ public sealed class XaResourceManager(ITransactionStore store)
     internal async Task<XaCode?> FinishAsync(
         Xid xid, Func<ITransactionBranch, Task<XaCode>> finish, CancellationToken cancellation)
     {
-        XaWork? work;
+        XaBranchState? work;
         ITransactionBranch branch;
         lock (Gate)
         {
             if (!Unprepared.TryGetValue(xid, out work)) return null;
-            if (work.Branch is null || work.Connections > 0) return XaCode.ProtocolError;
+            if (work.Branch is null || work.ConnectionCount > 0) return XaCode.ProtocolError;
             branch = work.Branch;
             work.Branch = null;
         }
@@ -106,10 +106,10 @@ public sealed class XaResourceManager(ITransactionStore store)
     internal async Task<XaCode> EndPreparedAsync(Xid xid, bool isCommit, CancellationToken cancellation)
     {
         if (!await IsPreparedAsync(xid, cancellation).ConfigureAwait(false))
-            return await RefuseAsync(xid, cancellation).ConfigureAwait(false);
+            return await GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
         var ending = isCommit
-            ? store.CommitAsync(NameOf(xid), cancellation)
-            : store.RollbackAsync(NameOf(xid), cancellation);
+            ? store.CommitAsync(ToBranchName(xid), cancellation)
+            : store.RollbackAsync(ToBranchName(xid), cancellation);
         var isEndedAsDecided = await ending.ConfigureAwait(false);
         // A store that contradicts the decision does not report whether it did so wholly or partly.
         return isEndedAsDecided ? XaCode.Ok : XaCode.HeuristicHazard;
@@ -119,7 +119,7 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// Returns the error code for a call that is not allowed: a protocol error if the branch exists, and otherwise
     /// <see cref="XaCode.UnknownXid"/>.
     /// </summary>
-    internal async Task<XaCode> RefuseAsync(Xid xid, CancellationToken cancellation)
+    internal async Task<XaCode> GetRefusalCodeAsync(Xid xid, CancellationToken cancellation)
     {
         lock (Gate)
             if (Unprepared.ContainsKey(xid))
@@ -132,18 +132,18 @@ public sealed class XaResourceManager(ITransactionStore store)
     internal async Task<IReadOnlyList<Xid>> ListPreparedAsync(CancellationToken cancellation)
     {
         var branchNames = await store.ListPreparedAsync(cancellation).ConfigureAwait(false);
-        return [.. branchNames.Select(XidOf).OfType<Xid>()];
+        return [.. branchNames.Select(ParseBranchName).OfType<Xid>()];
     }
 
     /// <summary>Whether the store can keep the id, and a recovery gets the same id back.</summary>
     internal static bool IsValid(Xid xid)
     {
         if (xid.Format < 0 || !HasValidLength(xid.Transaction) || !HasValidLength(xid.Qualifier)) return false;
-        var branchName = NameOf(xid);
-        return Encoding.UTF8.GetByteCount(branchName) <= TransactionLimits.Branch && XidOf(branchName) == xid;
+        var branchName = ToBranchName(xid);
+        return Encoding.UTF8.GetByteCount(branchName) <= TransactionLimits.Branch && ParseBranchName(branchName) == xid;
     }
 
-    private static bool HasValidLength(string part) => Encoding.UTF8.GetByteCount(part) is > 0 and <= MaxPart;
+    private static bool HasValidLength(string part) => Encoding.UTF8.GetByteCount(part) is > 0 and <= MaxIdPartBytes;
 
     private async Task<bool> IsPreparedAsync(Xid xid, CancellationToken cancellation) =>
         (await ListPreparedAsync(cancellation).ConfigureAwait(false)).Contains(xid);
@@ -152,15 +152,16 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// Returns the branch name for an XA id. Ids of other formats get names that no cluster generates, so that a
     /// cluster's recovery does not touch them.
     /// </summary>
-    private static string NameOf(Xid xid) => xid.Format == Xid.OcfFormat
+    private static string ToBranchName(Xid xid) => xid.Format == Xid.OcfFormat
         ? $"{xid.Transaction}/{xid.Qualifier}"
-        : string.Create(CultureInfo.InvariantCulture, $"{OtherFormat}:{xid.Format}:{xid.Transaction}/{xid.Qualifier}");
+        : string.Create(
+            CultureInfo.InvariantCulture, $"{ForeignFormatPrefix}:{xid.Format}:{xid.Transaction}/{xid.Qualifier}");
 
-    /// <summary>The inverse of <see cref="NameOf"/>. Returns null if the name has no slash.</summary>
-    private static Xid? XidOf(string name)
+    /// <summary>The inverse of <see cref="ToBranchName"/>. Returns null if the name has no slash.</summary>
+    private static Xid? ParseBranchName(string name)
     {
         if (name.Split('/', 2) is not [var first, var qualifier]) return null;
-        if (first.Split(':', 3) is [OtherFormat, var number, var transaction]
+        if (first.Split(':', 3) is [ForeignFormatPrefix, var number, var transaction]
             && int.TryParse(number, CultureInfo.InvariantCulture, out var format))
             return new Xid(format, transaction, qualifier);
         return new Xid(Xid.OcfFormat, first, qualifier);
@@ -168,13 +169,13 @@ public sealed class XaResourceManager(ITransactionStore store)
 }
 
 /// <summary>A branch of an <see cref="XaResourceManager"/> that is active, idle, or can only be rolled back.</summary>
-internal sealed class XaWork
+internal sealed class XaBranchState
 {
     /// <summary>Null while a call begins or ends the branch in the store.</summary>
     public ITransactionBranch? Branch { get; set; }
 
     /// <summary>How many connections work for the branch, or have suspended it.</summary>
-    public int Connections { get; set; }
+    public int ConnectionCount { get; set; }
 
     public bool IsRollbackOnly { get; set; }
 }

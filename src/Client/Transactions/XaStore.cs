@@ -14,15 +14,15 @@ public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResourc
     /// <inheritdoc/>
     public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation)
     {
-        var begun = await OpenAsync(branch, cancellation).ConfigureAwait(false);
+        var xaBranch = await OpenBranchAsync(branch, cancellation).ConfigureAwait(false);
         try
         {
-            await begun.StartAsync(cancellation).ConfigureAwait(false);
-            return begun;
+            await xaBranch.StartAsync(cancellation).ConfigureAwait(false);
+            return xaBranch;
         }
         catch
         {
-            await begun.DisposeAsync().ConfigureAwait(false);
+            await xaBranch.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -32,25 +32,28 @@ public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResourc
     {
         var resource = await open(cancellation).ConfigureAwait(false);
         await using var closing = resource.ConfigureAwait(false);
-        var found = await resource.RecoverAsync(cancellation).ConfigureAwait(false);
-        return [.. found.Where(xid => xid.Format == Xid.OcfFormat).Select(xid => $"{xid.Transaction}/{xid.Qualifier}")];
+        var preparedIds = await resource.RecoverAsync(cancellation).ConfigureAwait(false);
+        return [.. preparedIds.Where(xid => xid.Format == Xid.OcfFormat)
+            .Select(xid => $"{xid.Transaction}/{xid.Qualifier}")];
     }
 
     /// <inheritdoc/>
     public async Task<bool> CommitAsync(string branch, CancellationToken cancellation)
     {
-        var found = await OpenAsync(branch, cancellation).ConfigureAwait(false);
-        await using (found.ConfigureAwait(false)) return await found.CommitAsync(cancellation).ConfigureAwait(false);
+        var xaBranch = await OpenBranchAsync(branch, cancellation).ConfigureAwait(false);
+        await using (xaBranch.ConfigureAwait(false))
+            return await xaBranch.CommitAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public async Task<bool> RollbackAsync(string branch, CancellationToken cancellation)
     {
-        var found = await OpenAsync(branch, cancellation).ConfigureAwait(false);
-        await using (found.ConfigureAwait(false)) return await found.RollbackAsync(cancellation).ConfigureAwait(false);
+        var xaBranch = await OpenBranchAsync(branch, cancellation).ConfigureAwait(false);
+        await using (xaBranch.ConfigureAwait(false))
+            return await xaBranch.RollbackAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Opens a new connection, and returns an object that makes the XA calls for the branch on it.</summary>
-    private async Task<XaBranch> OpenAsync(string branch, CancellationToken cancellation) =>
-        new(Xid.Of(branch), await open(cancellation).ConfigureAwait(false), open);
+    private async Task<XaBranch> OpenBranchAsync(string branch, CancellationToken cancellation) =>
+        new(Xid.FromBranchName(branch), await open(cancellation).ConfigureAwait(false), open);
 }

@@ -16,7 +16,7 @@ public sealed class VotingGroup : IVotingGroup
     private VotingGroup(ServiceSession session) => _session = session;
 
     /// <summary>The voters and the state value when this client joined, and its own id.</summary>
-    public VotersTold Joined => (VotersTold)_session.First;
+    public VotersTold Joined => (VotersTold)_session.JoinAnswer;
 
     /// <summary>
     /// Submits a proposal to the group, and waits for the result. A client that is a voter must keep reading meanwhile,
@@ -31,7 +31,7 @@ public sealed class VotingGroup : IVotingGroup
     {
         TextLimit.Check(proposal.Text, SessionLimits.Text, "the text of a proposal");
         TextLimit.Check(proposal.State, SessionLimits.Text, "a state value");
-        return _session.AskAsync<VoteDecided>(new ProposeVote(ServiceSession.JoinCall, proposal), cancellation);
+        return _session.CallAsync<VoteDecided>(new ProposeVote(ServiceSession.JoinCall, proposal), cancellation);
     }
 
     /// <summary>
@@ -51,7 +51,7 @@ public sealed class VotingGroup : IVotingGroup
         try
         {
             var cast = new CastVote(ServiceSession.JoinCall, ballot);
-            await _session.AskAsync<VoteTaken>(cast, cancellation).ConfigureAwait(false);
+            await _session.CallAsync<VoteTaken>(cast, cancellation).ConfigureAwait(false);
             return true;
         }
         catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.NotAsked)
@@ -68,7 +68,7 @@ public sealed class VotingGroup : IVotingGroup
     public async IAsyncEnumerable<ClientAnswer> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        while (true) yield return (ClientAnswer)await _session.NextAsync(cancellation).ConfigureAwait(false);
+        while (true) yield return (ClientAnswer)await _session.ReadAnswerAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Leaves the group. In a vote that is under way the client counts with the default vote.</summary>

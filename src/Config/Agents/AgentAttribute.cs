@@ -20,7 +20,7 @@ internal sealed record AgentAttribute(string Name, string Started)
     public TimeSpan Dampen { get; init; }
 
     /// <summary>Returns the value while the resource runs. The value for an unreachable node has priority.</summary>
-    public string WhileActive(bool isPromoted, bool isReachable)
+    public string GetActiveValue(bool isPromoted, bool isReachable)
     {
         if (!isReachable && Unreachable is not null) return Unreachable;
         if (isPromoted && Promoted is not null) return Promoted;
@@ -29,27 +29,28 @@ internal sealed record AgentAttribute(string Name, string Started)
 
     public static IReadOnlyList<AgentAttribute> Read(ValueReader values, YamlNode? node)
     {
-        AgentAttribute[] all = [];
+        AgentAttribute[] attributes = [];
         foreach (var item in values.List(node, "'attributes'"))
         {
-            if (values.Mapping(item, "an attribute") is not { } given) continue;
-            var name = values.Scalar(given.Require("name"), "'name'")?.Value ?? "";
-            var read = new AgentAttribute(name, values.Scalar(given.Require("started"), "'started'")?.Value ?? "")
-            {
-                Promoted = values.Scalar(given.Get("promoted"), "'promoted'")?.Value,
-                Unreachable = values.Scalar(given.Get("unreachable"), "'unreachable'")?.Value,
-                Stopped = values.Scalar(given.Get("stopped"), "'stopped'")?.Value,
-                Dampen = values.Time(given.Get("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
-            };
-            given.Finish();
-            all = [.. all, read];
+            if (values.Mapping(item, "an attribute") is not { } mapping) continue;
+            var name = values.Scalar(mapping.Require("name"), "'name'")?.Value ?? "";
+            var attribute =
+                new AgentAttribute(name, values.Scalar(mapping.Require("started"), "'started'")?.Value ?? "")
+                {
+                    Promoted = values.Scalar(mapping.Get("promoted"), "'promoted'")?.Value,
+                    Unreachable = values.Scalar(mapping.Get("unreachable"), "'unreachable'")?.Value,
+                    Stopped = values.Scalar(mapping.Get("stopped"), "'stopped'")?.Value,
+                    Dampen = values.Time(mapping.Get("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
+                };
+            mapping.Finish();
+            attributes = [.. attributes, attribute];
         }
 
-        return all;
+        return attributes;
     }
 
-    public static YamlSequence? Write(IReadOnlyList<AgentAttribute> all) =>
-        all.Count == 0 ? null : new YamlSequence(Place: default, [.. all.Select(each => each.Write())]);
+    public static YamlSequence? Write(IReadOnlyList<AgentAttribute> attributes) =>
+        attributes.Count == 0 ? null : new YamlSequence(Place: default, [.. attributes.Select(each => each.Write())]);
 
     private static YamlScalar? Quote(string? value) => value is null ? null : MappingBuilder.Quote(value);
 

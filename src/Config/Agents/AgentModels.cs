@@ -9,12 +9,12 @@ public sealed class AgentModels(AgentModel? usual = null)
 {
     private const string MeasuredFile = "measured-agents.yaml";
 
-    private static readonly Lazy<AgentModels> Known = new(() => EmbeddedFile.Read(MeasuredFile, Read));
+    private static readonly Lazy<AgentModels> LazyMeasured = new(() => EmbeddedFile.Read(MeasuredFile, Read));
 
     private readonly SortedDictionary<string, AgentModel> _models = new(StringComparer.Ordinal);
 
     /// <summary>The models that were measured for Debian's agents.</summary>
-    public static AgentModels Measured => Known.Value;
+    public static AgentModels Measured => LazyMeasured.Value;
 
     public IReadOnlyCollection<KeyValuePair<string, AgentModel>> All => _models;
 
@@ -26,11 +26,11 @@ public sealed class AgentModels(AgentModel? usual = null)
     /// <summary>Returns the models of the given agents only, and skips unknown agents.</summary>
     public AgentModels Only(IEnumerable<string> agents)
     {
-        var some = new AgentModels();
+        var subset = new AgentModels();
         foreach (var agent in agents)
             if (_models.TryGetValue(agent, out var model))
-                some.Set(agent, model);
-        return some;
+                subset.Set(agent, model);
+        return subset;
     }
 
     /// <summary>Reads a file with nothing but these models.</summary>
@@ -48,13 +48,13 @@ public sealed class AgentModels(AgentModel? usual = null)
         var models = new AgentModels();
         foreach (var item in values.List(node, "'agents'"))
         {
-            if (values.Named(item, "agent") is not { } agent) continue;
+            if (values.MappingWithId(item, "agent") is not { } agent) continue;
             if (values.Scalar(agent.Require("agent"), "'agent'") is not { } name) continue;
-            var defaultValue = AgentModel.Usual;
+            var defaults = AgentModel.Usual;
             var model = new AgentModel(
-                values.Span(agent.Get("start"), "'start'") ?? defaultValue.Start,
-                values.Span(agent.Get("stop"), "'stop'") ?? defaultValue.Stop,
-                values.Span(agent.Get("monitor"), "'monitor'") ?? defaultValue.Monitor)
+                values.Span(agent.Get("start"), "'start'") ?? defaults.Start,
+                values.Span(agent.Get("stop"), "'stop'") ?? defaults.Stop,
+                values.Span(agent.Get("monitor"), "'monitor'") ?? defaults.Monitor)
             {
                 Promote = values.Span(agent.Get("promote"), "'promote'"),
                 Demote = values.Span(agent.Get("demote"), "'demote'"),

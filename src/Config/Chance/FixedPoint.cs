@@ -24,10 +24,10 @@ internal static class FixedPoint
     private const int MaxPower = 10;
 
     /// <summary>How many fractional bits of the exponent are part of the index into <see cref="PowerTable"/>.</summary>
-    private const int KeptPlaces = 10;
+    private const int TableFractionBits = 10;
 
     // 2 ^ (2 ^ -i) for i = 1, 2, ... with 16 fractional bits.
-    private static readonly long[] Roots =
+    private static readonly long[] RootsOfTwo =
     [
         92682, 77936, 71468, 68438, 66971, 66250, 65892, 65714,
         65625, 65580, 65558, 65547, 65542, 65539, 65537, 65537,
@@ -36,65 +36,66 @@ internal static class FixedPoint
     // Precomputed powers of two, indexed by the integer part and the first fractional bits of the exponent. The table
     // saves time, because every simulated packet may need a power.
     private static readonly int[] PowerTable =
-        [.. Enumerable.Range(0, MaxPower << KeptPlaces).Select(ComputeTableEntry)];
+        [.. Enumerable.Range(0, MaxPower << TableFractionBits).Select(ComputeTableEntry)];
 
     /// <summary>Returns -ln(fraction / 2^32).</summary>
-    public static long NaturalLog(uint fraction) => (BinaryLog(fraction) * NaturalLogOfTwo) >> FractionBits;
+    public static long NegativeNaturalLog(uint fraction) =>
+        (NegativeBinaryLog(fraction) * NaturalLogOfTwo) >> FractionBits;
 
     /// <summary>
     /// Returns -log2(fraction / 2^32). The highest set bit gives the integer part, and each squaring gives one
     /// fractional bit.
     /// </summary>
-    public static long BinaryLog(uint fraction)
+    public static long NegativeBinaryLog(uint fraction)
     {
-        var whole = BitOperations.LeadingZeroCount(fraction) + 1;
+        var integerPart = BitOperations.LeadingZeroCount(fraction) + 1;
         // Normalise the mantissa to the range [1, 2), with 31 fractional bits.
-        var mantissa = (ulong)fraction << (whole - 1);
-        long places = 0;
-        for (var place = 0; place < FractionBits; place++)
+        var mantissa = (ulong)fraction << (integerPart - 1);
+        long fractionalPart = 0;
+        for (var bitIndex = 0; bitIndex < FractionBits; bitIndex++)
         {
             mantissa = unchecked(mantissa * mantissa) >> 31;
             // If the square has reached 2, the next bit of the logarithm is 1, and the mantissa is halved.
             var carry = unchecked((int)(mantissa >> 32));
             mantissa >>= carry;
-            places = (places << 1) | (long)carry;
+            fractionalPart = (fractionalPart << 1) | (long)carry;
         }
 
-        return (whole << FractionBits) - places;
+        return (integerPart << FractionBits) - fractionalPart;
     }
 
     /// <summary>
-    /// Returns <paramref name="least"/> * 2 ^ (log / exponent), which is a draw from a Pareto distribution. The result
-    /// is capped, so that one draw from the tail cannot use up a whole run.
+    /// Returns <paramref name="minimum"/> * 2 ^ (log / exponent), which is a draw from a Pareto distribution. The
+    /// result is capped, so that one draw from the tail cannot use up a whole run.
     /// </summary>
-    public static long Power(long least, long log, long exponentThousandths)
+    public static long Power(long minimum, long log, long exponentThousandths)
     {
         var power = log * 1000 / exponentThousandths;
-        if ((power >> FractionBits) >= MaxPower) return least * TailLimit;
+        if ((power >> FractionBits) >= MaxPower) return minimum * TailLimit;
         // Look up the leading bits of the exponent in the table, and then apply its remaining bits.
-        var tableIndex = power >> (FractionBits - KeptPlaces);
-        var factor = WithRoots(PowerTable[tableIndex], power, KeptPlaces, end: FractionBits);
-        return (least * Math.Min(factor, TailLimit * One)) >> FractionBits;
+        var tableIndex = power >> (FractionBits - TableFractionBits);
+        var factor = MultiplyByRoots(PowerTable[tableIndex], power, TableFractionBits, end: FractionBits);
+        return (minimum * Math.Min(factor, TailLimit * One)) >> FractionBits;
     }
 
     private static int ComputeTableEntry(int index)
     {
-        var wholePower = One << (index >> KeptPlaces);
-        var exponent = index << (FractionBits - KeptPlaces);
-        return (int)WithRoots(wholePower, exponent, first: 0, KeptPlaces);
+        var wholePower = One << (index >> TableFractionBits);
+        var exponent = index << (FractionBits - TableFractionBits);
+        return (int)MultiplyByRoots(wholePower, exponent, first: 0, TableFractionBits);
     }
 
     /// <summary>
     /// Multiplies the factor by the matching root of two for each fractional bit of <c>power</c> that is set, from
     /// <c>first</c> up to but excluding <c>end</c>.
     /// </summary>
-    private static long WithRoots(long factor, long power, int first, int end)
+    private static long MultiplyByRoots(long factor, long power, int first, int end)
     {
         for (var i = first; i < end; i++)
         {
             var bit = (power >> (FractionBits - 1 - i)) & 1;
             // The multiplier is the root if the bit is set, and otherwise one.
-            var multiplier = One + (Roots[i] - One) * bit;
+            var multiplier = One + (RootsOfTwo[i] - One) * bit;
             factor = (factor * multiplier) >> FractionBits;
         }
 

@@ -15,7 +15,7 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
     public long Below(long count) => choices.Choose(_stream, count);
 
     /// <summary>Draws a number in a range that includes both bounds.</summary>
-    public long Between(long least, long most) => least + choices.Choose(_stream, most - least + 1);
+    public long Between(long min, long max) => min + choices.Choose(_stream, max - min + 1);
 
     /// <summary>Returns true with the given probability. A certain or impossible event consumes no choice.</summary>
     public bool Happens(Probability chance) =>
@@ -32,17 +32,20 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
     {
         DistributionKind.Fixed => span.First.Ticks,
         DistributionKind.Uniform => Between(span.First.Ticks, span.Second.Ticks),
-        DistributionKind.Normal => Math.Max(0, span.First.Ticks + Bell() * span.Second.Ticks / FixedPointOne),
-        DistributionKind.Exponential => span.First.Ticks * FixedPoint.NaturalLog(RareFraction()) / FixedPointOne,
+        DistributionKind.Normal =>
+            Math.Max(0, span.First.Ticks + DrawStandardNormal() * span.Second.Ticks / FixedPointOne),
+        DistributionKind.Exponential =>
+            span.First.Ticks * FixedPoint.NegativeNaturalLog(DrawNonZeroFraction()) / FixedPointOne,
         // Pareto.
-        _ => FixedPoint.Power(span.First.Ticks, FixedPoint.BinaryLog(RareFraction()), span.ShapeThousandths),
+        _ => FixedPoint.Power(
+            span.First.Ticks, FixedPoint.NegativeBinaryLog(DrawNonZeroFraction()), span.ShapeThousandths),
     };
 
     /// <summary>
     /// Draws from the standard normal distribution, in fixed point. The sum of twelve uniform draws has variance one,
     /// approximates a normal distribution out to six standard deviations, and needs no logarithm.
     /// </summary>
-    private long Bell()
+    private long DrawStandardNormal()
     {
         long sum = 0;
         for (var i = 0; i < 12; i++) sum += choices.Choose(_stream, count: FixedPointOne);
@@ -51,5 +54,5 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
     }
 
     /// <summary>Draws a uniform fraction of 2^32. It is never zero, so that its logarithm exists.</summary>
-    private uint RareFraction() => (uint)choices.Choose(_stream, uint.MaxValue) + 1;
+    private uint DrawNonZeroFraction() => (uint)choices.Choose(_stream, uint.MaxValue) + 1;
 }

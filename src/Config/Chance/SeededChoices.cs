@@ -9,14 +9,15 @@ namespace Ocf.Scenarios;
 public sealed class SeededChoices(ulong seed) : IChoices
 {
     private Generator[] _streams = new Generator[64];
-    private int _count;
+    private int _streamCount;
 
     public int Open(string domain, string owner)
     {
-        if (_count == _streams.Length) Array.Resize(ref _streams, _count * 2);
+        if (_streamCount == _streams.Length) Array.Resize(ref _streams, _streamCount * 2);
         var state = seed ^ StableHash.Of(owner, StableHash.Of("/", StableHash.Of(domain)));
-        _streams[_count] = new Generator(Split(ref state), Split(ref state), Split(ref state), Split(ref state));
-        return _count++;
+        _streams[_streamCount] = new Generator(
+            NextSplitMix64(ref state), NextSplitMix64(ref state), NextSplitMix64(ref state), NextSplitMix64(ref state));
+        return _streamCount++;
     }
 
     public long Choose(int stream, long count)
@@ -27,7 +28,7 @@ public sealed class SeededChoices(ulong seed) : IChoices
         return (long)Math.BigMul(_streams[stream].Next(), (ulong)count, out _);
     }
 
-    private static ulong Split(ref ulong state)
+    private static ulong NextSplitMix64(ref ulong state)
     {
         unchecked
         {

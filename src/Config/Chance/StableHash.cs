@@ -5,11 +5,11 @@ namespace Ocf.Scenarios;
 /// <summary>Hashes that are the same in every process and on every machine, unlike <c>GetHashCode</c>.</summary>
 public static class StableHash
 {
-    private const ulong Basis = 0xcbf29ce484222325;
+    private const ulong FnvOffsetBasis = 0xcbf29ce484222325;
     private const ulong FnvPrime = 0x100000001b3;
 
     /// <summary>FNV-1a over the UTF-16 code units of a name.</summary>
-    public static ulong Of(string text, ulong basis = Basis)
+    public static ulong Of(string text, ulong basis = FnvOffsetBasis)
     {
         var hash = basis;
         foreach (var unit in text) hash = unchecked((hash ^ unit) * FnvPrime);

@@ -13,7 +13,7 @@ internal sealed class AlertsText(ValueReader values)
         alerts.Count == 0 ? null : new YamlSequence(Place: default, [.. alerts.Select(WriteAlert)]);
 
     /// <summary>Returns an error message if adding the alert would exceed a limit, and else null.</summary>
-    public static string? ExceededLimit(Alert alert, IEnumerable<Alert> others)
+    public static string? CheckLimits(Alert alert, IEnumerable<Alert> others)
     {
         // An alert without recipients counts as having one.
         var recipientCount = others.Append(alert).Sum(each => Math.Max(1, each.Recipients.Count));
@@ -29,10 +29,10 @@ internal sealed class AlertsText(ValueReader values)
         var alerts = new List<Alert>();
         foreach (var item in values.List(node, "'alerts'"))
         {
-            if (values.Mapping(item, "an alert") is not { } given || ReadAlert(given) is not { } alert) continue;
+            if (values.Mapping(item, "an alert") is not { } mapping || ReadAlert(mapping) is not { } alert) continue;
             if (alerts.Exists(each => each.Id == alert.Id))
-                Error(item, Codes.DuplicateName, $"there is already an alert '{alert.Id}'");
-            else if (ExceededLimit(alert, alerts) is { } limit) Error(item, Codes.OutOfBounds, limit);
+                ReportError(item, Codes.DuplicateName, $"there is already an alert '{alert.Id}'");
+            else if (CheckLimits(alert, alerts) is { } limitError) ReportError(item, Codes.OutOfBounds, limitError);
             else alerts.Add(alert);
         }
 
@@ -41,40 +41,42 @@ internal sealed class AlertsText(ValueReader values)
 
     private static YamlMapping WriteAlert(Alert alert)
     {
-        var text = new MappingBuilder().Add("id", alert.Id).Add("path", alert.Path);
+        var builder = new MappingBuilder().Add("id", alert.Id).Add("path", alert.Path);
         if (!alert.Kinds.SequenceEqual(Alert.DefaultKinds))
-            text.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.WordOf)));
-        if (alert.Attributes.Count > 0) text.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
-        WriteOptions(text, alert.Options, AlertOptions.Default);
+            builder.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.WordOf)));
+        if (alert.Attributes.Count > 0) builder.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
+        WriteOptions(builder, alert.Options, AlertOptions.Default);
         // A recipient without options of its own is written as a plain value instead of a mapping.
         var recipients =
             from each in alert.Recipients
-            let full = WriteOptions(new MappingBuilder().Add("value", each.Value), each.Options, alert.Options).Mapping
-            select full.Entries is [var only] ? only.Value : full;
-        if (alert.Recipients.Count > 0) text.Add("recipients", new YamlSequence(Place: default, [.. recipients]));
-        return text.Mapping;
+            let recipientMapping =
+                WriteOptions(new MappingBuilder().Add("value", each.Value), each.Options, alert.Options).Mapping
+            select recipientMapping.Entries is [var onlyEntry] ? onlyEntry.Value : recipientMapping;
+        if (alert.Recipients.Count > 0) builder.Add("recipients", new YamlSequence(Place: default, [.. recipients]));
+        return builder.Mapping;
     }
 
-    private static MappingBuilder WriteOptions(MappingBuilder text, AlertOptions options, AlertOptions inherited) =>
-        text.AddFlag("enabled", options.IsEnabled, defaultValue: true)
+    private static MappingBuilder WriteOptions(MappingBuilder builder, AlertOptions options, AlertOptions inherited) =>
+        builder.AddFlag("enabled", options.IsEnabled, defaultValue: true)
             .AddTime("timeout", options.Timeout, inherited.Timeout)
             .AddUnless(
                 options.TimestampFormat == inherited.TimestampFormat, "timestamp-format", options.TimestampFormat)
             .AddUnlessEmpty("params", ParameterText.Write(options.Parameters));
 
-    private Alert? ReadAlert(MappingReader given)
+    private Alert? ReadAlert(MappingReader mapping)
     {
-        var id = values.Scalar(given.Require("id"), "'id'");
-        var path = ReadText(given.Require("path"), "'path'");
-        if (id is not null && Names.Check(id.Value, "name of an alert") is { } wrong) Error(id, Codes.BadName, wrong);
+        var id = values.Scalar(mapping.Require("id"), "'id'");
+        var path = ReadText(mapping.Require("path"), "'path'");
+        if (id is not null && Names.Check(id.Value, "name of an alert") is { } nameError)
+            ReportError(id, Codes.BadName, nameError);
         if (path is { Value: not ['/', ..] })
-            Error(path, Codes.BadName, "'path' must be absolute, such as /usr/local/bin/alert_smtp.sh");
-        var kinds = ReadKinds(given.Get("select"));
-        var attributes = ReadAttributes(given.Get("select-attributes"), kinds);
-        var options = ReadOptions(given, AlertOptions.Default);
-        var recipients = values.List(given.Get("recipients"), "'recipients'")
+            ReportError(path, Codes.BadName, "'path' must be absolute, such as /usr/local/bin/alert_smtp.sh");
+        var kinds = ReadKinds(mapping.Get("select"));
+        var attributes = ReadAttributes(mapping.Get("select-attributes"), kinds);
+        var options = ReadOptions(mapping, AlertOptions.Default);
+        var recipients = values.List(mapping.Get("recipients"), "'recipients'")
             .Select(each => ReadRecipient(each, options)).ToList();
-        given.Finish();
+        mapping.Finish();
         return id is null || path is null ? null : new(id.Value, path.Value, kinds, attributes, options, recipients);
     }
 
@@ -82,7 +84,7 @@ internal sealed class AlertsText(ValueReader values)
     {
         if (node is null) return Alert.DefaultKinds;
         if (node is YamlSequence { Items.Count: 0 })
-            Error(node, Codes.OutOfBounds, "'select' is empty; to turn an alert off, write 'enabled: false'");
+            ReportError(node, Codes.OutOfBounds, "'select' is empty; to turn an alert off, write 'enabled: false'");
         var kinds = values.List(node, "'select'").Select(each => values.Word(each, "'select'", AlertKind.Nodes, Kinds));
         return [.. kinds.Distinct().Order()];
     }
@@ -90,48 +92,49 @@ internal sealed class AlertsText(ValueReader values)
     private string[] ReadAttributes(YamlNode? node, IReadOnlyList<AlertKind> kinds)
     {
         if (node is not null && !kinds.Contains(AlertKind.Attributes))
-            Error(node, Codes.Contradiction, "'select-attributes' has no effect; add 'attributes' to 'select'");
+            ReportError(node, Codes.Contradiction, "'select-attributes' has no effect; add 'attributes' to 'select'");
         else if (node is YamlSequence { Items.Count: 0 })
-            Error(node, Codes.OutOfBounds, "'select-attributes' is empty; remove it to select all attributes");
+            ReportError(node, Codes.OutOfBounds, "'select-attributes' is empty; remove it to select all attributes");
         return [.. values.List(node, "'select-attributes'").Select(each => ReadText(each, "a name")?.Value ?? "")];
     }
 
     private AlertRecipient ReadRecipient(YamlNode node, AlertOptions inherited)
     {
         // A recipient is either a plain value, which inherits the alert's options, or a mapping.
-        if (values.Mapping(node as YamlMapping, "a recipient") is not { } given)
+        if (values.Mapping(node as YamlMapping, "a recipient") is not { } mapping)
             return new(
                 ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });
-        var value = ReadText(given.Require("value"), "'value'");
-        var options = ReadOptions(given, inherited);
-        given.Finish();
+        var value = ReadText(mapping.Require("value"), "'value'");
+        var options = ReadOptions(mapping, inherited);
+        mapping.Finish();
         return new(value?.Value ?? "", options);
     }
 
-    private AlertOptions ReadOptions(MappingReader given, AlertOptions inherited)
+    private AlertOptions ReadOptions(MappingReader mapping, AlertOptions inherited)
     {
-        var timeout = given.Get("timeout");
-        var parameters = given.Get("params");
+        var timeout = mapping.Get("timeout");
+        var parameters = mapping.Get("params");
         var options = new AlertOptions(
-            values.Flag(given.Get("enabled"), "'enabled'", otherwise: true),
+            values.Flag(mapping.Get("enabled"), "'enabled'", otherwise: true),
             values.Time(timeout, "'timeout'", inherited.Timeout),
-            ReadText(given.Get("timestamp-format"), "'timestamp-format'")?.Value ?? inherited.TimestampFormat,
+            ReadText(mapping.Get("timestamp-format"), "'timestamp-format'")?.Value ?? inherited.TimestampFormat,
             ParameterText.Read(values, parameters));
         if (timeout is not null && options.Timeout > Alert.MaxTimeout)
-            Error(timeout, Codes.OutOfBounds, $"'timeout' must be at most {TimeText.Write(Alert.MaxTimeout)}");
+            ReportError(timeout, Codes.OutOfBounds, $"'timeout' must be at most {TimeText.Write(Alert.MaxTimeout)}");
         foreach (var (key, _) in (parameters as YamlMapping)?.Entries ?? [])
             if (Alert.IsReserved(key.Value))
-                Error(key, Codes.BadName, $"'{key.Value}' is reserved for the event; choose another name");
+                ReportError(key, Codes.BadName, $"'{key.Value}' is reserved for the event; choose another name");
         return options;
     }
 
-    private YamlScalar? ReadText(YamlNode? node, string where)
+    private YamlScalar? ReadText(YamlNode? node, string label)
     {
-        var text = values.Scalar(node, where);
+        var text = values.Scalar(node, label);
         if (text is not null && text.Value.Contains('\0'))
-            Error(text, Codes.BadName, $"{where} holds a zero character, which no agent can be given");
+            ReportError(text, Codes.BadName, $"{label} holds a zero character, which no agent can be given");
         return text;
     }
 
-    private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);
+    private void ReportError(YamlNode node, string code, string message) =>
+        values.Diagnostics.Error(node.Place, code, message);
 }

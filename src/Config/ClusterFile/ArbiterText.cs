@@ -13,19 +13,19 @@ internal static class ArbiterText
     /// <summary>
     /// Reads the keys. <paramref name="isReal"/> is false for a simulated arbiter, which needs no fingerprint.
     /// </summary>
-    public static ArbiterAddress Read(ValueReader values, MappingReader given, bool isReal)
+    public static ArbiterAddress Read(ValueReader values, MappingReader mapping, bool isReal)
     {
-        var host = values.Scalar(given.Require("host"), "'host'");
+        var host = values.Scalar(mapping.Require("host"), "'host'");
         if (host is not null && Uri.CheckHostName(host.Value) == UriHostNameType.Unknown)
             values.Diagnostics.Error(host.Place, Codes.BadName, $"'{host.Value}' is no host name or IP address");
-        var port = values.Number(given.Get("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
-        var fingerprint = values.Scalar(given.Get("fingerprint"), "'fingerprint'");
+        var port = values.Number(mapping.Get("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
+        var fingerprint = values.Scalar(mapping.Get("fingerprint"), "'fingerprint'");
         var isFingerprintValid = fingerprint?.Value is { } digits
             ? digits.Length == FingerprintLength && digits.All(char.IsAsciiHexDigit)
             : !isReal;
         if (!isFingerprintValid)
             values.Diagnostics.Error(
-                fingerprint?.Place ?? given.Mapping.Place, fingerprint is null ? Codes.MissingKey : Codes.WrongType,
+                fingerprint?.Place ?? mapping.Mapping.Place, fingerprint is null ? Codes.MissingKey : Codes.WrongType,
                 "an arbiter needs a 'fingerprint' of 64 hex digits; 'ocf arbiter status' on the arbiter prints it");
         return new ArbiterAddress(host?.Value ?? "", port, fingerprint?.Value.ToLowerInvariant() ?? "");
     }

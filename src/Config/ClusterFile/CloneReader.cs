@@ -6,37 +6,37 @@ namespace Ocf.Scenarios;
 internal static class CloneReader
 {
     /// <summary>
-    /// Reads the options of an anonymous clone, or returns null if there are none. <paramref name="nodes"/> is the
-    /// number of nodes in the cluster, and <paramref name="where"/> names the resource in messages.
+    /// Reads the options of an anonymous clone, or returns null if there are none. <paramref name="nodeCount"/> is the
+    /// number of nodes in the cluster, and <paramref name="ownerLabel"/> names the resource in messages.
     /// </summary>
-    public static CloneOptions? Read(ValueReader values, YamlNode? node, string where, int nodes)
+    public static CloneOptions? Read(ValueReader values, YamlNode? node, string ownerLabel, int nodeCount)
     {
-        if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
-        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodes, least: 1, nodes);
-        var promoted = ReadPromotedMax(values, clone, where, nodes);
+        if (values.Mapping(node, $"'clone' of {ownerLabel}") is not { } clone) return null;
+        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodeCount, least: 1, nodeCount);
+        var promotedMax = ReadPromotedMax(values, clone, ownerLabel, nodeCount);
         var options = ResourceOptions.Clone.Read(values, clone, ResourceOptions.Clone.Defaults);
         var min = values.Number(clone.Get("clone-min"), "'clone-min'", otherwise: 0, least: 0, max);
         // Only validate this flag, and mark its key as known.
         values.Flag(clone.Get("globally-unique"), "'globally-unique'", otherwise: false);
         foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
-            if (clone.Get(key) is { } most and not YamlScalar { Value: "1" })
+            if (clone.Get(key) is { } perNodeLimit and not YamlScalar { Value: "1" })
                 values.Diagnostics.Error(
-                    most.Place,
+                    perNodeLimit.Place,
                     Codes.Contradiction,
                     $"a node has one instance of an anonymous clone; remove '{key}', or write 'globally-unique: true'");
         clone.Finish();
-        return options with { Max = max, PromotedMax = promoted, Min = min };
+        return options with { Max = max, PromotedMax = promotedMax, Min = min };
     }
 
     /// <summary>Reads <c>promoted-max</c>. Returns zero if the clone is not promotable.</summary>
-    public static int ReadPromotedMax(ValueReader values, MappingReader clone, string where, int most)
+    public static int ReadPromotedMax(ValueReader values, MappingReader clone, string ownerLabel, int upperBound)
     {
         var isPromotable = values.Flag(clone.Get("promotable"), "'promotable'", otherwise: false);
         var promotedNode = clone.Get("promoted-max");
-        var promoted = values.Number(promotedNode, "'promoted-max'", otherwise: 1, least: 1, most);
+        var promotedMax = values.Number(promotedNode, "'promoted-max'", otherwise: 1, least: 1, upperBound);
         if (promotedNode is not null && !isPromotable)
             values.Diagnostics.Error(
-                promotedNode.Place, Codes.Contradiction, $"'promoted-max' of {where} needs 'promotable: true'");
-        return isPromotable ? promoted : 0;
+                promotedNode.Place, Codes.Contradiction, $"'promoted-max' of {ownerLabel} needs 'promotable: true'");
+        return isPromotable ? promotedMax : 0;
     }
 }

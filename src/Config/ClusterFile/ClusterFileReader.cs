@@ -47,7 +47,8 @@ public static class ClusterFileReader
     {
         if (root is not YamlMapping file || file.Find("name") is not YamlScalar name) return null;
         if (values.Mapping(file.Find("cluster"), "'cluster'") is not { } cluster) return null;
-        return new ClusterReader(values, added: []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
+        return new ClusterReader(values, extraComponents: [])
+            .Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
     }
 
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
@@ -69,20 +70,20 @@ public static class ClusterFileReader
     {
         values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
-        var previous = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
+        var previousKeyFile = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
         foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
-        return (keyFile?.Value ?? "", previous?.Value ?? "", ReadAccess(values, file.Get("access")));
+        return (keyFile?.Value ?? "", previousKeyFile?.Value ?? "", ReadAccess(values, file.Get("access")));
     }
 
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
-        var local = ReadLocalKeys(values, file, isKeyNeeded: true);
+        var localKeys = ReadLocalKeys(values, file, isKeyNeeded: true);
         // Only check that the name is present. ClusterReader reads its value.
         file.Require("name");
-        var parts = new ClusterReader(values, added: []).Read(file, defaultName: "", addressesNeeded: true);
+        var parts = new ClusterReader(values, extraComponents: []).Read(file, defaultName: "", addressesNeeded: true);
         return parts is null
             ? null
-            : new ClusterFile(parts.Configuration, local.KeyFile, local.FormerKeyFile, local.Access);
+            : new ClusterFile(parts.Configuration, localKeys.KeyFile, localKeys.FormerKeyFile, localKeys.Access);
     }
 }

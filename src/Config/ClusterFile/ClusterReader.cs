@@ -20,8 +20,8 @@ internal sealed record ClusterParts(
 /// Reads the <c>cluster:</c> mapping, with the option names of Corosync and Pacemaker, and fills in every default.
 /// The same code reads a scenario and the <c>cluster.yaml</c> of a real node.
 /// </summary>
-/// <param name="added">Components that are not part of the program, and that every cluster runs.</param>
-internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentKind> added)
+/// <param name="extraComponents">Components that are not part of the program, and that every cluster runs.</param>
+internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentKind> extraComponents)
 {
     /// <summary>
     /// Reads the cluster. Returns null if it has no usable nodes, because every reference to a node would then be
@@ -47,10 +47,10 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         CheckRemoteNodes(nodes, properties);
         var fencing = new FencingReader(values, names, properties, quorum, timing);
         var devices = fencing.Read(cluster.Get("fencing"));
-        fencing.Check(cluster.Mapping);
+        fencing.WarnOfUnfenceableNodes(cluster.Mapping);
         var topology = new TopologyReader(values, names, devices).Read(cluster.Get("fencing-topology"));
         var (groups, constraints) = ReadResources(cluster, names, properties);
-        var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoad);
+        var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoadPlugins);
         var components = cluster.Get("components"); // Requested before Finish, but parsed after it, like the tickets.
         var tickets = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
@@ -59,7 +59,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
 
         var configuration = new ClusterConfiguration(
             name,
-            ByNumber(names.Ids, nodes, node => node.Configuration, NodeConfiguration.Gap),
+            IndexByNodeNumber(names.Ids, nodes, node => node.Configuration, NodeConfiguration.Gap),
             quorum,
             timing,
             properties,
@@ -80,23 +80,24 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);
-        var reader = new ComponentsReader(values, configuration, added, mayLoad);
-        var arbitrated = new TicketsText(values, configuration, addressesNeeded)
+        var componentsReader = new ComponentsReader(values, configuration, extraComponents, mayLoadPlugins);
+        var arbitratedTickets = new TicketsText(values, configuration, addressesNeeded)
             .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
-        configuration = configuration with { Components = reader.Read(components), ArbitratedTickets = arbitrated };
+        configuration = configuration with { Components = componentsReader.Read(components),
+            ArbitratedTickets = arbitratedTickets };
         return new ClusterParts(
             configuration,
             [.. devices.Select(device => device.Model)],
-            ByNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
-            reader.Plugins);
+            IndexByNodeNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
+            componentsReader.Plugins);
     }
 
     private string? ReadName(YamlNode? node)
     {
-        if (values.Scalar(node, "'name'") is not { } given) return null;
-        if (Names.Check(given.Value, "cluster's name") is { } wrong)
-            values.Diagnostics.Error(given.Place, Codes.BadName, wrong);
-        return given.Value;
+        if (values.Scalar(node, "'name'") is not { } name) return null;
+        if (Names.Check(name.Value, "cluster's name") is { } nameError)
+            values.Diagnostics.Error(name.Place, Codes.BadName, nameError);
+        return name.Value;
     }
 
     private (IReadOnlyList<ResourceGroup> Groups, ConstraintsReader Constraints) ReadResources(
@@ -113,10 +114,10 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 (cluster.Mapping.Find("properties") ?? cluster.Mapping).Place, Codes.Contradiction,
                 "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
                 + "choose another 'no-quorum-policy' than 'ignore'");
-        var resourceIds = groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id));
+        var resourceIds = groups.SelectMany(each => each.Members.Select(member => member.Id).Append(each.Id));
         var uniqueCloneIds = groups.Select(each => each.Instance?.Owner.Id).OfType<string>();
         sets.ReadTags(cluster.Get("tags"), [.. resourceIds, .. uniqueCloneIds]);
-        var constraints = new ConstraintsReader(values, new GroupIndex(groups), sets, names, resources.Admitted);
+        var constraints = new ConstraintsReader(values, new GroupIndex(groups), sets, names, resources.OptInLocations);
         constraints.Read(cluster.Get("constraints"));
         return (groups, constraints);
     }
@@ -131,12 +132,13 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
     }
 
-    /// <summary>Returns an array indexed by node number. Unused numbers get <paramref name="gap"/>.</summary>
-    private static T[] ByNumber<T>(NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T gap)
+    /// <summary>Returns an array indexed by node number. Unused numbers get <paramref name="placeholder"/>.</summary>
+    private static T[] IndexByNodeNumber<T>(
+        NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T placeholder)
     {
-        var all = new T[ids.IndexLimit];
-        Array.Fill(all, gap);
-        foreach (var node in nodes) all[node.Id.Index] = select(node);
-        return all;
+        var result = new T[ids.IndexLimit];
+        Array.Fill(result, placeholder);
+        foreach (var node in nodes) result[node.Id.Index] = select(node);
+        return result;
     }
 }

@@ -7,15 +7,16 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Reads <c>components</c>: the implementations that a cluster runs instead of the default ones (paper 4.1).
 /// </summary>
-/// <param name="added">
+/// <param name="extraComponents">
 /// Components that the caller supplies. Every cluster runs them unless its file names others.
 /// </param>
-/// <param name="mayLoad">Whether the file's plug-in settings are valid, so that plug-in code may run.</param>
+/// <param name="mayLoadPlugins">Whether the file's plug-in settings are valid, so that plug-in code may run.</param>
 internal sealed class ComponentsReader(
-    ValueReader values, ClusterConfiguration configuration, IReadOnlyList<ComponentKind> added, bool mayLoad)
+    ValueReader values, ClusterConfiguration configuration, IReadOnlyList<ComponentKind> extraComponents,
+    bool mayLoadPlugins)
 {
     private readonly List<(IPlugin, ComponentKind)> _plugins = [];
-    private readonly SortedDictionary<string, ComponentName> _named = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ComponentName> _componentsByRole = new(StringComparer.Ordinal);
 
     public IReadOnlyList<(IPlugin Plugin, ComponentKind Kind)> Plugins => _plugins;
 
@@ -24,29 +25,31 @@ internal sealed class ComponentsReader(
     /// </summary>
     public IReadOnlyList<ComponentName> Read(YamlNode? node)
     {
-        foreach (var kind in added) _named.Add(kind.Role, kind);
-        if (values.Mapping(node, "'components'") is not { } mapping) return [.. _named.Values];
-        var defaultValue = Composition.For(configuration);
+        foreach (var kind in extraComponents) _componentsByRole.Add(kind.Role, kind);
+        if (values.Mapping(node, "'components'") is not { } mapping) return [.. _componentsByRole.Values];
+        var defaultComponents = Composition.For(configuration);
         foreach (var (role, name) in mapping.Mapping.Entries)
-            if (Find(role, name) is { } kind && !defaultValue.Contains(kind))
-                _named[kind.Role] = kind;
-        return [.. _named.Values];
+            if (ResolveComponent(role, name) is { } kind && !defaultComponents.Contains(kind))
+                _componentsByRole[kind.Role] = kind;
+        return [.. _componentsByRole.Values];
     }
 
     /// <summary>
     /// Resolves the component that the file names for a role. A name that is not built in is loaded as a plug-in, if
     /// plug-ins are configured. Returns null if there is no such component.
     /// </summary>
-    private ComponentKind? Find(YamlScalar role, YamlNode node)
+    private ComponentKind? ResolveComponent(YamlScalar role, YamlNode node)
     {
-        var kinds = Composition.Kinds.Concat(added).Where(kind => kind.Role == role.Value).ToList();
+        var kinds = Composition.Kinds.Concat(extraComponents).Where(kind => kind.Role == role.Value).ToList();
         if (configuration.Plugins is { } plugins
             && node is YamlScalar name
             && !kinds.Exists(kind => kind.Name == name.Value))
-            return mayLoad ? Load(new PluginUniverse(plugins.Folder, plugins.Licenses), role.Value, name) : null;
+            return mayLoadPlugins
+                ? LoadPlugin(new PluginUniverse(plugins.Folder, plugins.Licenses), role.Value, name)
+                : null;
         if (kinds.Count == 0)
         {
-            var roles = Composition.Kinds.Concat(added).Select(kind => kind.Role).Distinct().ToList();
+            var roles = Composition.Kinds.Concat(extraComponents).Select(kind => kind.Role).Distinct().ToList();
             values.Diagnostics.Error(
                 role.Place,
                 Codes.UnknownKey,
@@ -61,7 +64,7 @@ internal sealed class ComponentsReader(
         return kind;
     }
 
-    private ComponentKind? Load(PluginUniverse universe, string role, YamlScalar name)
+    private ComponentKind? LoadPlugin(PluginUniverse universe, string role, YamlScalar name)
     {
         try
         {
@@ -71,7 +74,7 @@ internal sealed class ComponentsReader(
                 throw new PluginRefused($"this cluster cannot run '{kind}': {reason}");
             // Reject a plug-in that does not fit the other components now, with a line number, and not when a node
             // starts.
-            var cluster = configuration with { Components = [.. _named.Values, kind] };
+            var cluster = configuration with { Components = [.. _componentsByRole.Values, kind] };
             Composition.Check(cluster);
             _plugins.Add((plugin, kind));
             return kind;

@@ -8,21 +8,21 @@ namespace Ocf.Scenarios;
 /// Reads <c>constraints</c>. A constraint is a sentence in the words of <c>pcs constraint</c>: <c>colocation: vip with
 /// promoted db</c> or <c>order: promote db then start vip</c>.
 /// </summary>
-/// <param name="admitted">The location constraints that come from the resources' own definitions.</param>
+/// <param name="implicitLocations">The location constraints that come from the resources' own definitions.</param>
 internal sealed class ConstraintsReader(
     ValueReader values, GroupIndex groups, ResourceSets sets, NodeNames nodes,
-    IReadOnlyList<LocationConstraint> admitted)
+    IReadOnlyList<LocationConstraint> implicitLocations)
 {
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
     private readonly SubjectReader _subjects = new(values, groups, sets);
-    private readonly List<LocationConstraint> _locations = [.. admitted];
+    private readonly List<LocationConstraint> _locations = [.. implicitLocations];
     private readonly List<TicketConstraint> _tickets = [];
     private readonly List<ColocationConstraint> _colocations = [];
     private readonly List<OrderConstraint> _orders = [];
 
     // The position in the file of each order and each colocation, at the same index as in the lists above.
-    private readonly List<Place> _places = [];
+    private readonly List<Place> _orderPlaces = [];
     private readonly List<Place> _colocationPlaces = [];
 
     public IReadOnlyList<LocationConstraint> Locations => _locations;
@@ -54,7 +54,7 @@ internal sealed class ConstraintsReader(
             constraint.Finish();
         }
 
-        RefuseCycles();
+        ReportCycle();
     }
 
     /// <summary>
@@ -63,10 +63,11 @@ internal sealed class ConstraintsReader(
     /// </summary>
     public void ReportConflicts(ClusterConfiguration cluster)
     {
-        if (values.Diagnostics.HasErrors || ConstraintConflict.In(cluster) is not { Count: > 0 } found) return;
+        if (values.Diagnostics.HasErrors || ConstraintConflict.In(cluster) is not { Count: > 0 } conflicts) return;
         var names = _orders.Select(ConstraintConflict.NameOf).Concat(_colocations.Select(ConstraintConflict.NameOf));
-        var places = names.Zip(_places.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
-        foreach (var each in found.Take(Diagnostics.MaxReported))
+        var places =
+            names.Zip(_orderPlaces.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
+        foreach (var each in conflicts.Take(Diagnostics.MaxReported))
             values.Diagnostics.Warning(
                 places[each.Constraint].First(), each.IsCertain ? Codes.Unsatisfiable : Codes.Conflicting,
                 each.Explain());
@@ -74,20 +75,20 @@ internal sealed class ConstraintsReader(
 
     private void ReadTicket(MappingReader constraint, YamlNode node)
     {
-        var loss = values.Word(
+        var lossPolicy = values.Word(
             constraint.Get("loss-policy"), "'loss-policy'", "stop", ("stop", "stop"), ("demote", "demote"),
             ("freeze", "freeze"), ("fence", TicketConstraint.Fences));
         if (values.Scalar(node, "'ticket'") is not { } text) return;
-        var parts = Split(text, "needs");
+        var parts = SplitAtKeyword(text, "needs");
         if (parts is not [_, [var ticket]])
         {
             _subjects.ReportInvalid(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
             return;
         }
 
-        foreach (var subject in _subjects.Read(text, parts[0], Subject.WordsOfRoles))
+        foreach (var subject in _subjects.Read(text, parts[0], Subject.RoleWords))
             _tickets.Add(new TicketConstraint(
-                $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, loss, Sets: []));
+                $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, lossPolicy, Sets: []));
     }
 
     private void ReadColocation(MappingReader constraint, YamlNode node)
@@ -98,22 +99,23 @@ internal sealed class ConstraintsReader(
             ? values.Flag(flag, "'influence'", otherwise: true)
             : null;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
-        var parts = Split(text, "with");
+        var parts = SplitAtKeyword(text, "with");
         if (parts.Length != 2)
         {
             _subjects.ReportInvalid(text, "write 'A with B', such as 'vip with promoted db'");
             return;
         }
 
-        var dependents = _subjects.ReadRelated(text, parts[0], Subject.WordsOfRoles);
-        var primaries = _subjects.ReadRelated(text, parts[1], Subject.WordsOfRoles);
+        var dependents = _subjects.ReadForRelation(text, parts[0], Subject.RoleWords);
+        var primaries = _subjects.ReadForRelation(text, parts[1], Subject.RoleWords);
         // A positive colocation with every instance of a globally unique clone would pull them all onto one node.
-        if (score > 0 && primaries.Exists(each => each.Whole is null) && _subjects.CloneIn(parts[1][^1]) is { } clone)
+        if (score > 0 && primaries.Exists(each => each.RepresentedClone is null)
+            && _subjects.FindUniqueClone(parts[1][^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
-        foreach (var (place, dependent) in dependents.Index())
+        foreach (var (index, dependent) in dependents.Index())
         {
             // If both sides name the same set, each resource is colocated with those listed before it.
-            var partners = IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries;
+            var partners = IsSameSet(parts[0], parts[1]) ? primaries.Take(index) : primaries;
             foreach (var primary in partners)
             {
                 if (dependent.Id == primary.Id)
@@ -122,11 +124,11 @@ internal sealed class ConstraintsReader(
                         Codes.Contradiction,
                         $"'{primary.Id}' cannot depend on its own place; name another resource");
                 // A critical resource has influence by default, so an explicit 'true' is not stored for it.
-                var isDefault = influence == true && groups.IsCritical(dependent.Id);
+                var isDefaultInfluence = influence == true && groups.IsCritical(dependent.Id);
                 _colocationPlaces.Add(text.Place);
                 _colocations.Add(new ColocationConstraint(
                     $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
-                    attribute, isDefault ? null : influence, Sets: []));
+                    attribute, isDefaultInfluence ? null : influence, Sets: []));
             }
         }
     }
@@ -140,7 +142,7 @@ internal sealed class ConstraintsReader(
             constraint.Get("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
         var needsAll = values.Flag(constraint.Get("require-all"), "'require-all'", otherwise: true);
         if (values.Scalar(node, "'order'") is not { } text) return;
-        var parts = Split(text, "then");
+        var parts = SplitAtKeyword(text, "then");
         if (parts.Length < 2)
         {
             _subjects.ReportInvalid(text, "write 'A then B', such as 'promote db then start vip'");
@@ -155,14 +157,14 @@ internal sealed class ConstraintsReader(
             return;
         }
 
-        var steps = parts.Select(part => _subjects.ReadRelated(text, part, Actions)).Where(set => set.Count > 0)
+        var steps = parts.Select(part => _subjects.ReadForRelation(text, part, Actions)).Where(set => set.Count > 0)
             .ToList();
         // Order every resource of a step before every resource of the next step.
         foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
         foreach (var first in earlier)
         foreach (var then in later)
         {
-            _places.Add(text.Place);
+            _orderPlaces.Add(text.Place);
             _orders.Add(new OrderConstraint(
                 $"{first} then {then}",
                 first.Id,
@@ -182,59 +184,62 @@ internal sealed class ConstraintsReader(
     /// </summary>
     private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
     {
-        var named = Split(parts[0], "or").SelectMany(words => _subjects.ReadRelated(text, words, Actions)).ToList();
-        var firsts = named.Select(first => first.Id).Distinct().ToList();
-        if (named.DistinctBy(ActionOf).Count() > 1)
+        var alternatives = SplitAtKeyword(parts[0], "or")
+            .SelectMany(words => _subjects.ReadForRelation(text, words, Actions)).ToList();
+        var alternativeIds = alternatives.Select(first => first.Id).Distinct().ToList();
+        if (alternatives.DistinctBy(ActionOf).Count() > 1)
             _subjects.ReportInvalid(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
         if (parts.Length > 2 || kind != OrderKind.Mandatory)
             _subjects.ReportInvalid(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
-        if (firsts.Count == 0) return;
-        foreach (var then in _subjects.ReadRelated(text, parts[1], Actions))
+        if (alternativeIds.Count == 0) return;
+        foreach (var then in _subjects.ReadForRelation(text, parts[1], Actions))
         {
             var group = groups.Find(then.Id);
-            if (firsts.Exists(first => first == then.Id || groups.With(first).Contains(group)))
+            if (alternativeIds.Exists(first => first == then.Id || groups.FindContaining(first).Contains(group)))
             {
                 _subjects.ReportInvalid(text, $"'{then.Id}' cannot wait for itself");
                 continue;
             }
 
-            _places.Add(text.Place);
-            var order = OrderConstraint.AfterAny(firsts, ActionOf(named[0]), then.Id, ActionOf(then), isSymmetrical);
-            var any = string.Join(" or ", named.Select(Plain).Distinct());
-            _orders.Add(order with { Id = $"{any} then {Plain(then)}" });
+            _orderPlaces.Add(text.Place);
+            var order = OrderConstraint.AfterAny(
+                alternativeIds, ActionOf(alternatives[0]), then.Id, ActionOf(then), isSymmetrical);
+            var alternativesText = string.Join(" or ", alternatives.Select(WithoutDefaultAction).Distinct());
+            _orders.Add(order with { Id = $"{alternativesText} then {WithoutDefaultAction(then)}" });
         }
     }
 
-    private static Subject Plain(Subject subject) => subject.Word == "start" ? subject with { Word = "" } : subject;
+    private static Subject WithoutDefaultAction(Subject subject) =>
+        subject.Word == "start" ? subject with { Word = "" } : subject;
 
     private static string ActionOf(Subject subject) => subject.Word == "" ? "start" : subject.Word;
 
-    private static string[][] Split(YamlScalar text, string word) =>
-        Split(text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries), word);
+    private static string[][] SplitAtKeyword(YamlScalar text, string keyword) =>
+        SplitAtKeyword(text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries), keyword);
 
     /// <summary>Splits the words at each occurrence of a keyword, such as "then", and drops the keyword.</summary>
-    private static string[][] Split(string[] words, string word)
+    private static string[][] SplitAtKeyword(string[] words, string keyword)
     {
         var parts = new List<List<string>> { new() };
         foreach (var each in words)
-            if (each == word) parts.Add([]);
+            if (each == keyword) parts.Add([]);
             else parts[^1].Add(each);
         return [.. parts.Select(part => part.ToArray())];
     }
 
-    private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
+    private bool IsSameSet(string[] left, string[] right) => left.SequenceEqual(right) && sets.Contains(left[^1]);
 
     /// <summary>
     /// Reports an error if the orders form a cycle, because its resources would never start. An order with 'or' counts
     /// too.
     /// </summary>
-    private void RefuseCycles()
+    private void ReportCycle()
     {
-        var at = OrderCycles.FindFirst(_orders);
-        if (at < 0) return;
+        var index = OrderCycles.FindFirst(_orders);
+        if (index < 0) return;
         values.Diagnostics.Error(
-            _places[at],
+            _orderPlaces[index],
             Codes.Contradiction,
-            $"the order '{_orders[at].Id}' is part of a cycle, so none of its resources could start; remove one order");
+            $"the order '{_orders[index].Id}' is part of a cycle, so none of its resources could start; remove one order");
     }
 }

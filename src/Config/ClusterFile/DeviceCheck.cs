@@ -17,17 +17,17 @@ internal static class DeviceCheck
             if (cluster.Fencing.FirstOrDefault(each => each.Id == id) is not { } device) continue;
             var parameters = new FenceParameters(device);
             foreach (var (key, value) in (item.Find("params") as YamlMapping)?.Entries ?? [])
-                if (value is YamlScalar text && parameters.WhyIgnored(key.Value, text.Value) is { } why)
+                if (value is YamlScalar text && parameters.WhyIgnored(key.Value, text.Value) is { } reason)
                     diagnostics.Warning(
-                        key.Place, Codes.DeviceSetting, $"the parameter '{key.Value}' of '{id}' is ignored: {why}");
-            FencingLevel[] levels = [.. LevelsWith(device, cluster)];
+                        key.Place, Codes.DeviceSetting, $"the parameter '{key.Value}' of '{id}' is ignored: {reason}");
+            FencingLevel[] levels = [.. FindLevelsUsing(device, cluster)];
             string[] nodes = [.. levels.Select(level => cluster.NameOf(level.Target)).Distinct()];
-            foreach (var doubt in OfPlugs(device, nodes).Concat(OfLevels(device, levels, cluster)))
-                diagnostics.Warning(item.Place, Codes.DeviceSetting, $"'{id}' {doubt}");
+            foreach (var warning in CheckPlugs(device, nodes).Concat(CheckLevels(device, levels, cluster)))
+                diagnostics.Warning(item.Place, Codes.DeviceSetting, $"'{id}' {warning}");
         }
     }
 
-    private static IEnumerable<FencingLevel> LevelsWith(FencingDevice device, ClusterConfiguration cluster)
+    private static IEnumerable<FencingLevel> FindLevelsUsing(FencingDevice device, ClusterConfiguration cluster)
     {
         foreach (var node in device.Targets)
         {
@@ -40,19 +40,19 @@ internal static class DeviceCheck
     /// Checks how the device finds each node's plug (outlet). Each warning is a sentence that lacks the device's id as
     /// its subject.
     /// </summary>
-    private static IEnumerable<string> OfPlugs(FencingDevice device, string[] nodes)
+    private static IEnumerable<string> CheckPlugs(FencingDevice device, string[] nodes)
     {
         var parameters = new FenceParameters(device);
         var unmapped = Array.FindAll(nodes, node => parameters.MappedPlugOf(node) is null);
-        var names = string.Join(", ", unmapped);
+        var unmappedNames = string.Join(", ", unmapped);
         if (parameters.FixedPlug is null)
         {
             if (unmapped.Length > 0 && device.Parameters.Any(each => each.Key == HostMap.Parameter))
-                yield return $"has no plug for {names} in '{HostMap.Parameter}', so the agent gets the name of the "
+                yield return $"has no plug for {unmappedNames} in '{HostMap.Parameter}', so the agent gets the name of the "
                     + "node; add NODE:PLUG after a ';', or limit 'targets'";
         }
         else if (unmapped.Length > 1)
-            yield return $"switches the same plug for {names}, and so may fence the wrong node; limit 'targets' to "
+            yield return $"switches the same plug for {unmappedNames}, and so may fence the wrong node; limit 'targets' to "
                 + $"one node, or use '{HostMap.Parameter}' instead";
         else if (unmapped.Length < nodes.Length)
             yield return $"has both a plug and '{HostMap.Parameter}', and uses the "
@@ -62,7 +62,7 @@ internal static class DeviceCheck
     }
 
     /// <summary>Checks that the device can really fence in the levels that use it.</summary>
-    private static IEnumerable<string> OfLevels(
+    private static IEnumerable<string> CheckLevels(
         FencingDevice device, FencingLevel[] levels, ClusterConfiguration cluster)
     {
         var agent = new FenceAgent(device, FenceAbilities.Unknown);
@@ -71,7 +71,7 @@ internal static class DeviceCheck
         if (!device.LeavesPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
             yield return
                 $"has 'cuts: power', but {device.Agent} leaves a node and its addresses running; remove 'cuts'";
-        if (levels.Select(WhyUnconfirmed).FirstOrDefault(why => why is not null) is { } refusal)
+        if (levels.Select(WhyUnconfirmed).FirstOrDefault(reason => reason is not null) is { } refusal)
             yield return $"confirms no fencing: {refusal}";
 
         // Returns why the level could never confirm that its node is fenced, or null if it can.

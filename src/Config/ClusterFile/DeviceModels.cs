@@ -7,12 +7,12 @@ public sealed class DeviceModels
 {
     private const string MeasuredFile = "measured-devices.yaml";
 
-    private static readonly Lazy<DeviceModels> Known = new(() => EmbeddedFile.Read(MeasuredFile, Read));
+    private static readonly Lazy<DeviceModels> LazyMeasured = new(() => EmbeddedFile.Read(MeasuredFile, Read));
 
     private readonly SortedDictionary<string, DeviceModel> _models = new(StringComparer.Ordinal);
 
     /// <summary>The models that were measured for Debian's agents with simulated devices.</summary>
-    public static DeviceModels Measured => Known.Value;
+    public static DeviceModels Measured => LazyMeasured.Value;
 
     public IReadOnlyCollection<KeyValuePair<string, DeviceModel>> All => _models;
 

@@ -22,7 +22,7 @@ internal sealed class FencingReader(
     public IReadOnlyList<DeviceEntry> Read(YamlNode? node)
     {
         foreach (var item in values.List(node, "'fencing'"))
-            if (values.Named(item, "fencing device") is { } device)
+            if (values.MappingWithId(item, "fencing device") is { } device)
                 ReadDevice(device);
         return _devices;
     }
@@ -31,18 +31,18 @@ internal sealed class FencingReader(
     /// Warns of nodes that no device can fence. The resources of such a node are not recovered when it is lost, which
     /// is legal but seldom intended.
     /// </summary>
-    public void Check(YamlMapping cluster)
+    public void WarnOfUnfenceableNodes(YamlMapping cluster)
     {
         if (!properties.FencingEnabled) return;
         var covered = _devices.Aggregate(NodeSet.Empty, (all, each) => all | each.Device.Targets);
         var place = cluster.Entries.FirstOrDefault(entry => entry.Key.Value is "fencing")?.Key.Place
             ?? cluster.Entries.FirstOrDefault(entry => entry.Key.Value is "nodes")?.Key.Place;
-        var exposed = nodes.All.Where(name => nodes.TryFind(name) is { } id && !covered.Contains(id)).ToList();
-        if (exposed.Count > 0 && nodes.Count > 1 && place is { } where)
+        var unfenceable = nodes.All.Where(name => nodes.TryFind(name) is { } id && !covered.Contains(id)).ToList();
+        if (unfenceable.Count > 0 && nodes.Count > 1 && place is { } warningPlace)
             values.Diagnostics.Warning(
-                where,
+                warningPlace,
                 Codes.Unfenceable,
-                $"no device can fence {string.Join(", ", exposed)}: what runs there is not recovered if it is lost");
+                $"no device can fence {string.Join(", ", unfenceable)}: what runs there is not recovered if it is lost");
     }
 
     public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>
@@ -60,10 +60,10 @@ internal sealed class FencingReader(
         var targets = ReadTargets(device.Get("targets"));
         var cutsNode = device.Get("cuts");
         var defaultScope = FencingScopes.Of(agent);
-        var cuts = values.Word(
+        var scope = values.Word(
             cutsNode, "'cuts'", defaultScope,
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
-        var resources = ReadResources(device.Get("resources"), cuts);
+        var resources = ReadResources(device.Get("resources"), scope);
         var parameters = ParameterText.Read(values, device.Get("params"));
         var model = ReadModel(values, device);
         var timeout = values.Time(device.Get("timeout"), "'timeout'", properties.FencingTimeout);
@@ -73,29 +73,29 @@ internal sealed class FencingReader(
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
         var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
-        var reboots = ReadAction(device.Get("action"), agent, cuts);
+        var reboots = ReadReboots(device.Get("action"), agent, scope);
         device.MarkUnsupported("on-takes");
         device.Finish();
         var index = _devices.Count;
         // Record whether the file spells out the default 'cuts: power', because that overrules the agent's meta-data.
-        var isExplicitPower = cutsNode is not null && cuts == FencingScope.Power && cuts == defaultScope;
-        var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
+        var isExplicitPower = cutsNode is not null && scope == FencingScope.Power && scope == defaultScope;
+        var fencingDevice = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
-            Cuts = cuts,
+            Cuts = scope,
             Origin = isExplicitPower ? ScopeOrigin.ExplicitPower : ScopeOrigin.Configured,
             Reboots = reboots,
             Resources = resources,
             TargetDelays = targetDelays,
             DelayMax = delayMax,
         };
-        _devices.Add(new DeviceEntry(read, model));
+        _devices.Add(new DeviceEntry(fencingDevice, model));
     }
 
     /// <summary>Reads <c>action</c>, and returns whether the device reboots a node instead of leaving it off.</summary>
-    private bool ReadAction(YamlNode? node, string agent, FencingScope cuts)
+    private bool ReadReboots(YamlNode? node, string agent, FencingScope scope)
     {
         var reboots = values.Word(node, "'action'", false, ("off", false), ("reboot", true));
-        var isSwitch = cuts == FencingScope.Power
+        var isSwitch = scope == FencingScope.Power
             && agent is not (FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent);
         if (reboots && !isSwitch && node is not null)
             values.Diagnostics.Error(
@@ -103,9 +103,9 @@ internal sealed class FencingReader(
         return reboots;
     }
 
-    private string[] ReadResources(YamlNode? node, FencingScope cuts)
+    private string[] ReadResources(YamlNode? node, FencingScope scope)
     {
-        if (node is not null && cuts == FencingScope.Power)
+        if (node is not null && scope == FencingScope.Power)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction,
                 "a power switch ends all resources; remove 'resources', or write 'cuts: storage' or 'cuts: network'");
@@ -116,17 +116,17 @@ internal sealed class FencingReader(
 
     private void CheckWatchdog(Place place, string agent, TimeSpan timeout)
     {
-        var least = timing.Token * WatchdogTimes.LeastTokens;
+        var minTimeout = timing.Token * WatchdogTimes.LeastTokens;
         if (quorum.TwoNode && agent == FencingDevice.WatchdogAgent)
             values.Diagnostics.Error(
                 place, Codes.BadCluster,
                 "watchdogs are no fencing for two nodes, because each would have quorum without the other one; "
                 + "replace 'two-node' by a quorum 'device' or 'disk'");
-        else if (timeout < least)
+        else if (timeout < minTimeout)
             values.Diagnostics.Error(
                 place, Codes.OutOfBounds,
                 $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token', that is "
-                + TimeText.Write(least));
+                + TimeText.Write(minTimeout));
         else if (agent == FencingDevice.WatchdogAgent && quorum.Witness is { } witness)
             CheckWatchdogWithWitness(place, timeout, witness);
     }
@@ -150,8 +150,8 @@ internal sealed class FencingReader(
     private string ReadId(MappingReader device)
     {
         if (values.Scalar(device.Require("id"), "'id'") is not { } id) return "";
-        if (Names.CheckReferable(id.Value, "fencing device's id") is { } wrong)
-            values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
+        if (Names.CheckReferable(id.Value, "fencing device's id") is { } nameError)
+            values.Diagnostics.Error(id.Place, Codes.BadName, nameError);
         if (_devices.Any(each => each.Device.Id == id.Value))
             values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"fencing device '{id.Value}' is listed twice");
         return id.Value;
@@ -163,7 +163,7 @@ internal sealed class FencingReader(
         if (values.RejectUnsupported(node, "a fencing agent", "sim:watchdog")) return "";
         var isSimulated = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing";
         var isRealAgent = agent.Value.StartsWith("fence_", StringComparison.Ordinal)
-            && Names.Check(agent.Value, what: "") is null;
+            && Names.Check(agent.Value, kindOfName: "") is null;
         if (!isSimulated && !isRealAgent)
             values.Diagnostics.Error(
                 agent.Place,

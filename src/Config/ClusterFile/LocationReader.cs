@@ -10,37 +10,40 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class LocationReader(ValueReader values, GroupIndex groups, SubjectReader subjects, NodeNames nodes)
 {
-    public static LocationConstraint On(Subject subject, string node, int score, string discovery) =>
+    public static LocationConstraint CreateForNode(Subject subject, string node, int score, string discovery) =>
         new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, Rules: []);
 
     public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
     {
-        var given = constraint.Get("score");
-        var attribute = constraint.Get("score-attribute");
-        var hasExactlyOneScore = (given is null) != (attribute is null);
+        var scoreNode = constraint.Get("score");
+        var scoreAttribute = constraint.Get("score-attribute");
+        var hasExactlyOneScore = (scoreNode is null) != (scoreAttribute is null);
         if (!hasExactlyOneScore)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
-        var score = ScoreText.Read(values, given, "'score'", otherwise: 0);
+        var score = ScoreText.Read(values, scoreNode, "'score'", otherwise: 0);
         var discovery = values.Word(
             constraint.Get("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
             ("always", LocationConstraint.Always), ("never", LocationConstraint.Never),
             ("exclusive", LocationConstraint.Exclusive));
         if (values.Scalar(node, "'location'") is not { } text) return [];
         var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var end = Array.IndexOf(words, "if");
-        List<LocationConstraint> read = [];
-        if (end < 0 && attribute is null && words is [.. var named, "on", var name])
+        var ifIndex = Array.IndexOf(words, "if");
+        List<LocationConstraint> constraints = [];
+        if (ifIndex < 0 && scoreAttribute is null && words is [.. var subjectWords, "on", var nodeName])
         {
-            if (nodes.Find(name, text.Place) is { } found)
-                read = subjects.Read(text, named, Subject.WordsOfRoles).ConvertAll(
-                    subject => On(subject, nodes.NameOf(found), score, discovery));
+            if (nodes.Find(nodeName, text.Place) is { } found)
+                constraints = subjects.Read(text, subjectWords, Subject.RoleWords).ConvertAll(
+                    subject => CreateForNode(subject, nodes.NameOf(found), score, discovery));
         }
-        else if (end >= 0 && RuleText.Read(words.AsSpan(end + 1)) is { } rule && RuleText.Write(rule) is { } asked)
+        else if (ifIndex >= 0 && RuleText.Read(words.AsSpan(ifIndex + 1)) is { } rule
+            && RuleText.Write(rule) is { } ruleText)
         {
-            rule = rule with { Score = score, ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value };
-            read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject => new LocationConstraint(
-                $"{subject} if {asked}", [subject.Id], Node: null, Score: 0, subject.Role, discovery, [rule]));
+            rule =
+                rule with { Score = score, ScoreAttribute = values.Scalar(scoreAttribute, "'score-attribute'")?.Value };
+            constraints =
+                subjects.Read(text, words[..ifIndex], Subject.RoleWords).ConvertAll(subject => new LocationConstraint(
+                    $"{subject} if {ruleText}", [subject.Id], Node: null, Score: 0, subject.Role, discovery, [rule]));
         }
         else if (RuleText.IsTooDeep(text.Value))
         {
@@ -54,17 +57,17 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
                 "write 'A on NODE' with a score, or 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
         }
 
-        if (discovery != LocationConstraint.Always && read.Count > 0) CheckDiscovery(read, text.Place);
-        return read;
+        if (discovery != LocationConstraint.Always && constraints.Count > 0) CheckDiscovery(constraints, text.Place);
+        return constraints;
     }
 
     /// <summary>
     /// Validates <c>resource-discovery</c>. A node that may start a resource but never probes for it would overlook it
     /// after a restart.
     /// </summary>
-    private void CheckDiscovery(List<LocationConstraint> read, Place place)
+    private void CheckDiscovery(List<LocationConstraint> constraints, Place place)
     {
-        if (FindDiscoveryError(read) is { } error) values.Diagnostics.Error(place, Codes.Contradiction, error);
+        if (FindDiscoveryError(constraints) is { } error) values.Diagnostics.Error(place, Codes.Contradiction, error);
     }
 
     private string? FindDiscoveryError(List<LocationConstraint> constraints)
@@ -76,8 +79,8 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         if (rule is not null && !FixedFacts.Decide(rule))
             return $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
                 + "for '#uname' and '#kind' only, or write 'A on NODE'";
-        if (constraints.Find(each => groups.Find(each.Resources[0]) is null) is { } part)
-            return $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'";
+        if (constraints.Find(each => groups.Find(each.Resources[0]) is null) is { } memberConstraint)
+            return $"'resource-discovery' is about a whole group; name the group of '{memberConstraint.Resources[0]}'";
         if (first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity)
             return $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "
                 + "write 'score: -INFINITY', or remove 'resource-discovery'";

@@ -13,8 +13,8 @@ internal static class NetworksText
         foreach (var item in items)
         {
             if (values.Scalar(item, "a network's name") is not { } name) continue;
-            if (Names.Check(name.Value, "network's name") is { } wrong)
-                values.Diagnostics.Error(name.Place, Codes.BadName, wrong);
+            if (Names.Check(name.Value, "network's name") is { } nameError)
+                values.Diagnostics.Error(name.Place, Codes.BadName, nameError);
             if (names.Contains(name.Value))
                 values.Diagnostics.Error(name.Place, Codes.DuplicateName, $"network '{name.Value}' is listed twice");
             names.Add(name.Value);
@@ -57,6 +57,6 @@ internal static class NetworksText
         return addresses;
     }
 
-    private static bool HasPort(string text) => (IPEndPoint.TryParse(text, out var point) && point.Port > 0)
+    private static bool HasPort(string text) => (IPEndPoint.TryParse(text, out var endPoint) && endPoint.Port > 0)
         || (text.Split(':') is [_, var port] && ushort.TryParse(port, out _));
 }

@@ -5,13 +5,14 @@ namespace Ocf.Scenarios;
 /// <summary>Reads the <c>attributes</c> of a node.</summary>
 internal static class NodeAttributesText
 {
-    public static IReadOnlyList<KeyValuePair<string, string>> Read(ValueReader values, YamlNode? node, string owner)
+    public static IReadOnlyList<KeyValuePair<string, string>> Read(ValueReader values, YamlNode? node, string nodeName)
     {
         if (values.Mapping(node, "'attributes'") is not { } mapping) return [];
         var attributes = new List<KeyValuePair<string, string>>();
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
-            if (Check(owner, key.Value) is { } wrong) values.Diagnostics.Error(key.Place, Codes.BadName, wrong);
+            if (Check(nodeName, key.Value) is { } nameError)
+                values.Diagnostics.Error(key.Place, Codes.BadName, nameError);
             else if (values.Scalar(value, $"attribute '{key.Value}'") is { } text)
                 attributes.Add(KeyValuePair.Create(key.Value, text.Value));
         }
@@ -20,8 +21,8 @@ internal static class NodeAttributesText
     }
 
     /// <summary>Returns why a cluster file may not set this attribute on the node, or null if it may.</summary>
-    public static string? Check(string owner, string name) =>
-        new AttributeName(AttributeName.Permanent, owner, name) switch
+    public static string? Check(string nodeName, string name) =>
+        new AttributeName(AttributeName.Permanent, nodeName, name) switch
         {
             { IsValid: false } => $"'{name}' cannot be an attribute's name: use a short one without '/'",
             { Name: "standby" or "maintenance" } => $"'{name}' is a command; remove it, and run 'ocf node {name}'",

@@ -68,7 +68,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                 Codes.BadCluster,
                 $"{entries.Count} nodes are more than the {NodeSet.Capacity} that a cluster can have");
         else
-            return Check(entries);
+            return Validate(entries);
         return null;
     }
 
@@ -77,7 +77,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var entries = new List<NodeEntry>();
         foreach (var item in list.Items)
             if (values.Scalar(item, "a node's name") is { } name)
-                entries.Add(Plain(name.Value, name.Place, entries.Count));
+                entries.Add(CreateDefaultEntry(name.Value, name.Place, entries.Count));
         return entries;
     }
 
@@ -87,11 +87,12 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         reader.Get("count"); // Marks the key as known.
         var count = values.Number(countNode, "'count'", otherwise: 0, least: 1, NodeSet.Capacity);
         var pattern = "n{i}";
-        if (values.Scalar(reader.Get("name"), "'name'") is { } given)
+        if (values.Scalar(reader.Get("name"), "'name'") is { } nameTemplate)
         {
-            if (given.Value.Contains("{i}", StringComparison.Ordinal)) pattern = given.Value;
+            if (nameTemplate.Value.Contains("{i}", StringComparison.Ordinal)) pattern = nameTemplate.Value;
             else values.Diagnostics.Error(
-                given.Place, Codes.BadName, $"'{given.Value}' lacks the place of the number; write {given.Value}{{i}}");
+                nameTemplate.Place, Codes.BadName,
+                $"'{nameTemplate.Value}' lacks the place of the number; write {nameTemplate.Value}{{i}}");
         }
 
         reader.MarkUnsupported("zones");
@@ -100,7 +101,8 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         return
         [
             .. Enumerable.Range(1, count).Select(i =>
-                Plain(pattern.Replace("{i}", i.ToString(), StringComparison.Ordinal), mapping.Place, i - 1)),
+                CreateDefaultEntry(
+                    pattern.Replace("{i}", i.ToString(), StringComparison.Ordinal), mapping.Place, i - 1)),
         ];
     }
 
@@ -109,8 +111,8 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var entries = new List<NodeEntry>();
         foreach (var (key, value) in mapping.Entries)
         {
-            var empty = value is YamlScalar { IsNull: true };
-            var reader = empty
+            var hasNoSettings = value is YamlScalar { IsNull: true };
+            var reader = hasNoSettings
                 ? new MappingReader(new YamlMapping(key.Place, Entries: []), $"node '{key.Value}'", values.Diagnostics)
                 : values.Mapping(value, $"node '{key.Value}'");
             if (reader is not null) entries.Add(ReadNode(key, reader, entries.Count));
@@ -119,7 +121,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         return entries;
     }
 
-    private static NodeEntry Plain(string name, Place place, int position) =>
+    private static NodeEntry CreateDefaultEntry(string name, Place place, int position) =>
         new(name, place, Votes: 1, Port: 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
 
     private NodeEntry ReadNode(YamlScalar name, MappingReader node, int position)
@@ -160,23 +162,23 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     }
 
     /// <summary>Reports invalid or duplicate names, numbers and addresses, and returns the entries unchanged.</summary>
-    private List<NodeEntry> Check(List<NodeEntry> entries)
+    private List<NodeEntry> Validate(List<NodeEntry> entries)
     {
-        var seen = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
-        var addresses = new SortedSet<string>(StringComparer.Ordinal);
-        var numbers = new string?[NodeSet.Capacity];
+        var usedNames = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
+        var usedEndpoints = new SortedSet<string>(StringComparer.Ordinal);
+        var namesByNumber = new string?[NodeSet.Capacity];
         foreach (var entry in entries)
         {
-            if (numbers[entry.Id.Index] is { } other)
+            if (namesByNumber[entry.Id.Index] is { } other)
                 values.Diagnostics.Error(
                     entry.Place,
                     Codes.DuplicateName,
                     $"node '{entry.Name}' has the number {entry.Id.Index}, as has '{other}'; a node without "
                     + "'number' has its place in the list, counted from 0");
-            numbers[entry.Id.Index] = entry.Name;
-            if (Names.CheckReferable(entry.Name, "node's name") is { } wrong)
-                values.Diagnostics.Error(entry.Place, Codes.BadName, wrong);
-            if (!seen.Add(entry.Name))
+            namesByNumber[entry.Id.Index] = entry.Name;
+            if (Names.CheckReferable(entry.Name, "node's name") is { } nameError)
+                values.Diagnostics.Error(entry.Place, Codes.BadName, nameError);
+            if (!usedNames.Add(entry.Name))
                 values.Diagnostics.Error(entry.Place, Codes.DuplicateName, $"node '{entry.Name}' is listed twice");
             if (entry.Addresses.Count == 0 && _addressesNeeded)
                 values.Diagnostics.Error(
@@ -184,11 +186,11 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                     Codes.MissingKey,
                     $"node '{entry.Name}' lacks its address; write {entry.Name}: {{address: 10.0.0.1}}");
             // Normalise IP addresses, so that two spellings of the same address are equal.
-            string[] own = [.. entry.Addresses.Select(text => AddressText.Parse(text)?.ToString() ?? text)];
-            if (own.Distinct().Count() < own.Length)
+            string[] nodeAddresses = [.. entry.Addresses.Select(text => AddressText.Parse(text)?.ToString() ?? text)];
+            if (nodeAddresses.Distinct().Count() < nodeAddresses.Length)
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the same address in two networks");
-            else if (!TryReserveEndpoints(own, entry.Port))
+            else if (!TryReserveEndpoints(nodeAddresses, entry.Port))
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the address and port of another node");
         }
@@ -199,6 +201,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         return entries;
 
         // Records a node's endpoints as used. Returns false at the first one that is in use already.
-        bool TryReserveEndpoints(string[] hosts, int port) => hosts.All(address => addresses.Add($"{address} {port}"));
+        bool TryReserveEndpoints(string[] hosts, int port) =>
+            hosts.All(address => usedEndpoints.Add($"{address} {port}"));
     }
 }

@@ -23,12 +23,12 @@ internal static class OptionText
     /// the table's defaults. A reader must assume the same baseline for omitted options.
     /// </summary>
     public static MappingBuilder AddOptions<TOwner>(
-        this MappingBuilder text, OptionTable<TOwner> table, TOwner owner, TOwner? baseline = null)
+        this MappingBuilder builder, OptionTable<TOwner> table, TOwner owner, TOwner? baseline = null)
         where TOwner : class
     {
         foreach (var option in table.Differing(owner, baseline ?? table.Defaults))
-            text.Add(option.Name, Write(option.Type, option.Get(owner)));
-        return text;
+            builder.Add(option.Name, Write(option.Type, option.Get(owner)));
+        return builder;
     }
 
     private static string Write(OptionType type, object value) => type switch
@@ -38,26 +38,27 @@ internal static class OptionText
         _ => type.Format(value),
     };
 
-    private static object Read(ValueReader values, YamlNode node, string where, OptionType type, object otherwise) =>
+    private static object Read(ValueReader values, YamlNode node, string label, OptionType type, object fallback) =>
         type switch
         {
-            FlagType => values.Flag(node, where, (bool)otherwise),
-            TextType => values.Scalar(node, where)?.Value ?? otherwise,
-            ScoreType => ScoreText.Read(values, node, where, (int)otherwise),
-            NumberType(var least, var most) => values.Number(node, where, (int)otherwise, least, most),
+            FlagType => values.Flag(node, label, (bool)fallback),
+            TextType => values.Scalar(node, label)?.Value ?? fallback,
+            ScoreType => ScoreText.Read(values, node, label, (int)fallback),
+            NumberType(var min, var max) => values.Number(node, label, (int)fallback, min, max),
             // The model stores "no limit" as zero.
             LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
-            LimitType => values.Number(node, where, (int)otherwise, least: 0, Score.Infinity),
+            LimitType => values.Number(node, label, (int)fallback, least: 0, Score.Infinity),
             // Any duration other than the timeout of an action may be zero.
-            DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
-            IChoiceType choice when node is YamlScalar word && Find(choice, word.Value) is { } value => value,
-            IChoiceType choice => values.RejectUnsupported(node, where, choice.Unsupported)
-                ? otherwise
-                : values.Word(node, where, otherwise, choice.Choices.Select(each => (each.Word, each.Value)).ToArray()),
+            DurationType duration =>
+                values.Time(node, label, (TimeSpan)fallback, zeroAllowed: duration.TimeoutOf is []),
+            IChoiceType choice when node is YamlScalar word && FindChoice(choice, word.Value) is { } value => value,
+            IChoiceType choice => values.RejectUnsupported(node, label, choice.Unsupported)
+                ? fallback
+                : values.Word(node, label, fallback, choice.Choices.Select(each => (each.Word, each.Value)).ToArray()),
             _ => throw new InvariantViolation($"no reader for {type}"),
         };
 
     /// <summary>Finds a choice by its word, ignoring case as Pacemaker does.</summary>
-    private static object? Find(IChoiceType choice, string word) =>
+    private static object? FindChoice(IChoiceType choice, string word) =>
         choice.Choices.FirstOrDefault(each => each.Word.Equals(word, StringComparison.OrdinalIgnoreCase)).Value;
 }

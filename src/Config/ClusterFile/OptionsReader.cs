@@ -9,18 +9,18 @@ internal sealed class OptionsReader(ValueReader values)
     /// The minimum token. Below it the heartbeat interval, a fifth of the token, is no longer than ordinary scheduling
     /// delays.
     /// </summary>
-    private static readonly TimeSpan LeastToken = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinToken = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// Reads <c>plugins</c>, and sets <paramref name="isSound"/> if the section has no errors. After an error no
+    /// Reads <c>plugins</c>, and sets <paramref name="isValid"/> if the section has no errors. After an error no
     /// plug-in may be loaded, because the folder or the licences may not be the intended ones.
     /// </summary>
-    public PluginOptions? ReadPlugins(YamlNode? node, out bool isSound)
+    public PluginOptions? ReadPlugins(YamlNode? node, out bool isValid)
     {
-        var before = values.Diagnostics.ErrorCount;
-        var read = ReadPlugins(node);
-        isSound = values.Diagnostics.ErrorCount == before;
-        return read;
+        var errorsBefore = values.Diagnostics.ErrorCount;
+        var result = ReadPlugins(node);
+        isValid = values.Diagnostics.ErrorCount == errorsBefore;
+        return result;
     }
 
     private PluginOptions? ReadPlugins(YamlNode? node)
@@ -44,18 +44,18 @@ internal sealed class OptionsReader(ValueReader values)
     /// </summary>
     public TimingOptions ReadTiming(YamlNode? node)
     {
-        var defaultValue = TimingOptions.Default;
-        if (values.Mapping(node, "'timing'") is not { } timing) return defaultValue;
+        var defaults = TimingOptions.Default;
+        if (values.Mapping(node, "'timing'") is not { } timing) return defaults;
         var tokenNode = timing.Get("token");
-        var token = values.Time(tokenNode, "'token'", defaultValue.Token);
+        var token = values.Time(tokenNode, "'token'", defaults.Token);
         var consensusNode = timing.Get("consensus");
         var minConsensus = token * 12 / 10;
         var consensus = values.Time(consensusNode, "'consensus'", minConsensus);
         var joinNode = timing.Get("join");
-        var join = values.Time(joinNode, "'join'", defaultValue.Join);
-        if (token < LeastToken && tokenNode is not null)
+        var join = values.Time(joinNode, "'join'", defaults.Join);
+        if (token < MinToken && tokenNode is not null)
             values.Diagnostics.Error(
-                tokenNode.Place, Codes.OutOfBounds, $"'token' must be at least {TimeText.Write(LeastToken)}");
+                tokenNode.Place, Codes.OutOfBounds, $"'token' must be at least {TimeText.Write(MinToken)}");
         if (consensus < minConsensus && consensusNode is not null)
             values.Diagnostics.Error(
                 consensusNode.Place,
@@ -63,22 +63,22 @@ internal sealed class OptionsReader(ValueReader values)
                 $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(minConsensus)}");
         if (join >= consensus && joinNode is not null)
             values.Diagnostics.Error(joinNode.Place, Codes.OutOfBounds, "'join' must be shorter than 'consensus'");
-        bool? isFast = timing.Get("fast-detection") is { } fast
+        bool? fastDetection = timing.Get("fast-detection") is { } fast
             ? values.Flag(fast, "'fast-detection'", otherwise: false)
             : null;
         timing.MarkUnsupported(
             "token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
         timing.Finish();
-        return new TimingOptions(token, consensus, join) { FastDetection = isFast };
+        return new TimingOptions(token, consensus, join) { FastDetection = fastDetection };
     }
 
     public ClusterProperties ReadProperties(YamlNode? node)
     {
-        var defaultValue = ClusterProperties.Default;
-        if (values.Mapping(node, "'properties'") is not { } properties) return defaultValue;
+        var defaults = ClusterProperties.Default;
+        if (values.Mapping(node, "'properties'") is not { } properties) return defaults;
         var fencingNode = properties.Get("fencing-enabled");
-        var fencing = values.Flag(fencingNode, "'fencing-enabled'", defaultValue.FencingEnabled);
-        if (!fencing && fencingNode is not null)
+        var isFencingEnabled = values.Flag(fencingNode, "'fencing-enabled'", defaults.FencingEnabled);
+        if (!isFencingEnabled && fencingNode is not null)
             values.Diagnostics.Warning(
                 fencingNode.Place,
                 Codes.NoFencing,
@@ -86,22 +86,22 @@ internal sealed class OptionsReader(ValueReader values)
         var health = values.Word(
             properties.Get("node-health-strategy"), "'node-health-strategy'", NodeHealthStrategy.None,
             [.. NodeHealthStrategies.All]);
-        var read = new ClusterProperties(
-            fencing,
-            ReadPolicy(properties.Get("no-quorum-policy"), fencing),
-            values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", defaultValue.FencingTimeout),
-            values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", defaultValue.StartupFencing),
-            values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", defaultValue.DcDeadtime),
+        var result = new ClusterProperties(
+            isFencingEnabled,
+            ReadNoQuorumPolicy(properties.Get("no-quorum-policy"), isFencingEnabled),
+            values.Time(properties.Get("fencing-timeout"), "'fencing-timeout'", defaults.FencingTimeout),
+            values.Flag(properties.Get("startup-fencing"), "'startup-fencing'", defaults.StartupFencing),
+            values.Time(properties.Get("dc-deadtime"), "'dc-deadtime'", defaults.DcDeadtime),
             ScoreText.Read(
-                values, properties.Get("resource-stickiness"), "'resource-stickiness'", defaultValue.Stickiness))
+                values, properties.Get("resource-stickiness"), "'resource-stickiness'", defaults.Stickiness))
         {
-            PlacementStrategy = ReadStrategy(properties.Get("placement-strategy")),
+            PlacementStrategy = ReadPlacementStrategy(properties.Get("placement-strategy")),
             NodeHealthStrategy = health,
             HealthScores = ReadHealthScores(properties, health),
             StartFailureIsFatal = values.Flag(
-                properties.Get("start-failure-is-fatal"), "'start-failure-is-fatal'", defaultValue.StartFailureIsFatal),
+                properties.Get("start-failure-is-fatal"), "'start-failure-is-fatal'", defaults.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
-                properties.Get("maintenance-mode"), "'maintenance-mode'", defaultValue.MaintenanceMode),
+                properties.Get("maintenance-mode"), "'maintenance-mode'", defaults.MaintenanceMode),
             IsFencingDisarmed = values.Flag(
                 properties.Get("fencing-disarmed"), "'fencing-disarmed'", otherwise: false),
             StopAllResources = values.Flag(
@@ -109,35 +109,35 @@ internal sealed class OptionsReader(ValueReader values)
             SymmetricCluster = values.Flag(
                 properties.Get("symmetric-cluster"), "'symmetric-cluster'", otherwise: true),
             ShutdownLock = values.Flag(properties.Get("shutdown-lock"), "'shutdown-lock'", otherwise: false),
-            ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
+            ShutdownLockLimit = ReadTimeOrZero("shutdown-lock-limit"),
             IsFounded = values.Word(
                 properties.Get("initial-cluster-state"), "'initial-cluster-state'", false,
                 [("new", false), ("existing", true)]),
             Routers = ReadRouters(properties.Get("routers")),
             AgentEnvironment = EnvironmentText.Read(values, properties.Get(EnvironmentText.Key)),
-            SickNodeHandover = TimeOrZero("sick-node-handover"),
+            SickNodeHandover = ReadTimeOrZero("sick-node-handover"),
             ImpairedNodeWaits = values.Flag(
                 properties.Get("impaired-node-waits"), "'impaired-node-waits'", otherwise: true),
-            PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
+            PriorityFencingDelay = ReadTimeOrZero("priority-fencing-delay"),
             FenceLoopWindow = values.Time(
                 properties.Get("fence-loop-window"),
                 "'fence-loop-window'",
-                defaultValue.FenceLoopWindow,
+                defaults.FenceLoopWindow,
                 zeroAllowed: true),
-            BatchLimit = Limit("batch-limit", otherwise: 0, least: 0),
-            NodeActionLimit = Limit("node-action-limit", defaultValue.NodeActionLimit, least: 1),
-            MigrationLimit = Limit("migration-limit", otherwise: 0, least: 0),
-            ClientSessions = Limit(
-                "client-sessions", defaultValue.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
+            BatchLimit = ReadLimit("batch-limit", otherwise: 0, least: 0),
+            NodeActionLimit = ReadLimit("node-action-limit", defaults.NodeActionLimit, least: 1),
+            MigrationLimit = ReadLimit("migration-limit", otherwise: 0, least: 0),
+            ClientSessions = ReadLimit(
+                "client-sessions", defaults.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
         };
         properties.MarkUnsupported("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
-        return read;
+        return result;
 
-        TimeSpan TimeOrZero(string key) =>
+        TimeSpan ReadTimeOrZero(string key) =>
             values.Time(properties.Get(key), $"'{key}'", otherwise: default, zeroAllowed: true);
 
-        int Limit(string key, int otherwise, int least, int most = 1000) =>
+        int ReadLimit(string key, int otherwise, int least, int most = 1000) =>
             values.Number(properties.Get(key), $"'{key}'", otherwise, least, most);
     }
 
@@ -164,7 +164,7 @@ internal sealed class OptionsReader(ValueReader values)
         return null;
     }
 
-    private PlacementStrategy ReadStrategy(YamlNode? node) => values.Word(
+    private PlacementStrategy ReadPlacementStrategy(YamlNode? node) => values.Word(
         node,
         "'placement-strategy'",
         PlacementStrategy.Default,
@@ -176,14 +176,14 @@ internal sealed class OptionsReader(ValueReader values)
     private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
         HealthScores.Read((key, otherwise) =>
         {
-            if (!strategy.Counts(key) && properties.Get(key) is { } given)
+            if (!strategy.Counts(key) && properties.Get(key) is { } scoreNode)
                 values.Diagnostics.Error(
-                    given.Place, Codes.Contradiction,
+                    scoreNode.Place, Codes.Contradiction,
                     $"'{key}' counts for nothing here; remove it, or write 'node-health-strategy: progressive'");
             return ScoreText.Read(values, properties.Get(key), $"'{key}'", otherwise);
         });
 
-    private NoQuorumPolicy ReadPolicy(YamlNode? node, bool hasFencing)
+    private NoQuorumPolicy ReadNoQuorumPolicy(YamlNode? node, bool hasFencing)
     {
         if (!hasFencing && node is YamlScalar { Value: "fence" or "suicide" })
             values.Diagnostics.Error(

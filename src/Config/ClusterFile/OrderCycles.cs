@@ -13,13 +13,13 @@ internal static class OrderCycles
     public static int FindFirst(List<OrderConstraint> orders)
     {
         var graph = new ConstraintGraph(
-            from order in orders.Where(IsBinding)
+            from order in orders.Where(IsMandatoryStartOrder)
             from first in order.Firsts
             select new ConstraintEdge(first, order.Then));
         return orders.FindIndex(
-            order => IsBinding(order) && order.Firsts.Any(first => graph.AreConnected(first, order.Then)));
+            order => IsMandatoryStartOrder(order) && order.Firsts.Any(first => graph.AreConnected(first, order.Then)));
     }
 
-    private static bool IsBinding(OrderConstraint order) =>
+    private static bool IsMandatoryStartOrder(OrderConstraint order) =>
         order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" };
 }

@@ -14,7 +14,7 @@ internal static class ParameterText
             // The key NAME@file gives the path of a file that holds the value. The agent sees only NAME.
             var name = ParameterName.ForAgent(key.Value);
             var isFromFile = name != key.Value;
-            if (!IsName(key.Value))
+            if (!IsValidName(key.Value))
                 values.Diagnostics.Error(
                     key.Place,
                     Codes.BadName,
@@ -41,15 +41,15 @@ internal static class ParameterText
 
     public static MappingBuilder Write(IReadOnlyList<KeyValuePair<string, string>> parameters)
     {
-        var text = new MappingBuilder();
-        foreach (var (key, value) in parameters) text.Add(key, value);
-        return text;
+        var builder = new MappingBuilder();
+        foreach (var (key, value) in parameters) builder.Add(key, value);
+        return builder;
     }
 
     /// <summary>
     /// Returns whether the key is a valid parameter name. The name becomes an environment variable of a shell script.
     /// </summary>
-    public static bool IsName(string key)
+    public static bool IsValidName(string key)
     {
         var name = ParameterName.ForAgent(key);
         return name != "" && name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');

@@ -8,20 +8,20 @@ namespace Ocf.Scenarios;
 internal static class ProcessText
 {
     /// <summary>The supported resource limits, named as in prlimit(1).</summary>
-    private static readonly string[] Limits = ["as", "core", "cpu", "fsize", "memlock", "nofile", "nproc", "stack"];
+    private static readonly string[] LimitNames = ["as", "core", "cpu", "fsize", "memlock", "nofile", "nproc", "stack"];
 
     public static ProcessOptions Read(ValueReader values, YamlNode? node, YamlNode? agent)
     {
-        if (values.Mapping(node, "'process'") is not { } text) return ProcessOptions.None;
-        var options = ResourceOptions.Process.Read(values, text, ProcessOptions.None) with
+        if (values.Mapping(node, "'process'") is not { } mapping) return ProcessOptions.None;
+        var options = ResourceOptions.Process.Read(values, mapping, ProcessOptions.None) with
         {
-            Limits = [.. ReadLimits(values, text.Get("limits"))],
+            Limits = [.. ReadLimits(values, mapping.Get("limits"))],
         };
-        text.Finish();
+        mapping.Finish();
         // An agent of the form CLASS:NAME, such as systemd:nginx, is a system service.
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
             values.Diagnostics.Error(
-                text.Mapping.Place, Codes.Contradiction,
+                mapping.Mapping.Place, Codes.Contradiction,
                 $"'{name.Value}' takes its user from its unit or init script; remove 'user'");
         return options;
     }
@@ -29,12 +29,13 @@ internal static class ProcessText
     public static MappingBuilder Write(ProcessOptions options) => new MappingBuilder()
         .AddOptions(ResourceOptions.Process, options)
         .AddUnlessEmpty(
-            "limits", options.Limits.Aggregate(new MappingBuilder(), (text, each) => text.Add(each.Key, each.Value)));
+            "limits",
+            options.Limits.Aggregate(new MappingBuilder(), (builder, each) => builder.Add(each.Key, each.Value)));
 
     private static IEnumerable<KeyValuePair<string, string>> ReadLimits(ValueReader values, YamlNode? node)
     {
         if (values.Mapping(node, "'limits'") is not { } limits) yield break;
-        foreach (var name in Limits)
+        foreach (var name in LimitNames)
         {
             if (values.Scalar(limits.Get(name), $"'{name}'") is not { Value: var value } limit) continue;
             var isWholeNumber = value.All(char.IsAsciiDigit) && ulong.TryParse(value, out _);

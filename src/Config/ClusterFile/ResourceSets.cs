@@ -12,13 +12,13 @@ internal sealed class ResourceSets(ValueReader values)
     /// <summary>Returns the members of the tag or template with that id, or else the id itself.</summary>
     public IReadOnlyList<string> Resolve(string id) => _sets.TryGetValue(id, out var set) ? set.Members : [id];
 
-    public bool Contain(string id) => _sets.ContainsKey(id);
+    public bool Contains(string id) => _sets.ContainsKey(id);
 
     public void ReadTemplates(YamlNode? node)
     {
         foreach (var item in values.List(node, "'templates'"))
         {
-            if (values.Named(item, "template") is not { } template) continue;
+            if (values.MappingWithId(item, "template") is not { } template) continue;
             template.Require("agent");
             if (template.Get("template") is { } nested)
                 values.Diagnostics.Error(
@@ -32,15 +32,16 @@ internal sealed class ResourceSets(ValueReader values)
     /// Returns the resource merged with its template, if it names one, and records it as a member of that template's
     /// set.
     /// </summary>
-    public YamlNode Fill(YamlNode item)
+    public YamlNode ApplyTemplate(YamlNode item)
     {
-        if (item is not YamlMapping resource || resource.Find("template") is not { } named) return item;
+        if (item is not YamlMapping resource || resource.Find("template") is not { } templateNode) return item;
         resource = resource.Put("template", null);
-        if (values.Scalar(named, "'template'") is not { Value: var id }) return resource;
+        if (values.Scalar(templateNode, "'template'") is not { Value: var id }) return resource;
         if (!_templates.TryGetValue(id, out var template))
         {
             values.Diagnostics.Error(
-                named.Place, Codes.UnknownResource, $"unknown template '{id}'.{Suggestion.For(id, _templates.Keys)}");
+                templateNode.Place, Codes.UnknownResource,
+                $"unknown template '{id}'.{Suggestion.For(id, _templates.Keys)}");
             return resource;
         }
 
@@ -51,14 +52,14 @@ internal sealed class ResourceSets(ValueReader values)
     /// <summary>Reads <c>tags</c>. <paramref name="ids"/> holds the ids of all resources and groups.</summary>
     public void ReadTags(YamlNode? node, IReadOnlyList<string> ids)
     {
-        var known = ids.ToHashSet();
+        var resourceIds = ids.ToHashSet();
         foreach (var (tag, members) in values.Mapping(node, "'tags'")?.Mapping.Entries ?? [])
         {
             if (!TryDeclare(tag)) continue;
             foreach (var item in values.List(members, $"tag '{tag.Value}'"))
             {
                 if (values.Scalar(item, "a resource") is not { Value: var id }) continue;
-                if (known.Contains(id)) _sets[tag.Value].Members.Add(id);
+                if (resourceIds.Contains(id)) _sets[tag.Value].Members.Add(id);
                 else
                     values.Diagnostics.Error(
                         item.Place, Codes.UnknownResource,
@@ -66,29 +67,30 @@ internal sealed class ResourceSets(ValueReader values)
             }
         }
 
-        foreach (var (name, set) in _sets.Where(each => known.Contains(each.Key)))
+        foreach (var (name, set) in _sets.Where(each => resourceIds.Contains(each.Key)))
             values.Diagnostics.Error(set.Place, Codes.DuplicateName, $"'{name}' is the id of a resource already");
     }
 
     private bool TryDeclare(YamlScalar id)
     {
-        if (Names.CheckReferable(id.Value, "tag's or template's id") is { } wrong)
-            values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
+        if (Names.CheckReferable(id.Value, "tag's or template's id") is { } nameError)
+            values.Diagnostics.Error(id.Place, Codes.BadName, nameError);
         if (_sets.TryAdd(id.Value, (id.Place, []))) return true;
         values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"'{id.Value}' is a template already");
         return false;
     }
 
     /// <summary>Adds the template's entries that the resource lacks. Nested mappings are merged recursively.</summary>
-    private static YamlMapping Merge(YamlMapping own, YamlMapping template)
+    private static YamlMapping Merge(YamlMapping resource, YamlMapping template)
     {
         foreach (var entry in template.Entries)
-            own = (own.Find(entry.Key.Value), entry.Value) switch
+            resource = (resource.Find(entry.Key.Value), entry.Value) switch
             {
-                (null, _) => own with { Entries = [.. own.Entries, entry] },
-                (YamlMapping inner, YamlMapping defaultValue) => own.With(entry.Key.Value, Merge(inner, defaultValue)),
-                _ => own,
+                (null, _) => resource with { Entries = [.. resource.Entries, entry] },
+                (YamlMapping ownValue, YamlMapping templateValue) =>
+                    resource.With(entry.Key.Value, Merge(ownValue, templateValue)),
+                _ => resource,
             };
-        return own;
+        return resource;
     }
 }

@@ -12,31 +12,32 @@ internal sealed class ResourcesReader(
     /// The location constraints with score zero that allow resources on nodes in an opt-in cluster, which is one with
     /// <c>symmetric-cluster: false</c>.
     /// </summary>
-    public IReadOnlyList<LocationConstraint> Admitted => _admitted;
+    public IReadOnlyList<LocationConstraint> OptInLocations => _optInLocations;
 
-    private readonly List<LocationConstraint> _admitted = [];
+    private readonly List<LocationConstraint> _optInLocations = [];
     private readonly SortedSet<string> _ids = new(StringComparer.Ordinal);
     private readonly List<ResourceGroup> _groups = [];
-    private int _resources;
+    private int _nextResourceIndex;
 
     public IReadOnlyList<ResourceGroup> Read(YamlNode? node)
     {
         foreach (var item in values.List(node, "'resources'"))
-            if (values.Named(DatabaseText.Complete(sets.Fill(item)), "resource") is { } resource)
-                ReadTop(resource);
+            if (values.MappingWithId(DatabaseResourceReader.ApplyImpliedSettings(sets.ApplyTemplate(item)), "resource")
+                is { } resource)
+                ReadTopLevelResource(resource);
         return _groups;
     }
 
     /// <summary>Reads one item of the list. A single resource becomes a group with one member.</summary>
-    private void ReadTop(MappingReader reader)
+    private void ReadTopLevelResource(MappingReader reader)
     {
         var id = ReadId(reader);
-        var where = $"resource '{id}'";
-        var members = reader.Get("group");
+        var label = $"resource '{id}'";
+        var membersNode = reader.Get("group");
         var scores = ReadScores(reader, id);
         var cloneNode = reader.Get("clone");
         var isUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
-        var clone = isUnique ? null : CloneReader.Read(values, cloneNode, where, nodes.Count);
+        var clone = isUnique ? null : CloneReader.Read(values, cloneNode, label, nodes.Count);
         // Reserve 'ID-clone', which is the clone's name in the scheduler and its reports.
         if (cloneNode is not null && !_ids.Add($"{id}-clone"))
             values.Diagnostics.Error(
@@ -46,11 +47,11 @@ internal sealed class ResourcesReader(
         reader.MarkUnsupported("with", "start-after", "order", "colocation");
         reader.Get("bundle"); // Marks the key as known. Its value is read later.
         List<Resource> resources = [];
-        var meta = values.Mapping(reader.Get("meta"), $"'meta' of {where}");
+        var meta = values.Mapping(reader.Get("meta"), $"'meta' of {label}");
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
         var inherited = FinishMeta(meta, ResourceOptions.DefaultsOf(reader.Mapping.TextOf("agent")));
-        if (members is null)
+        if (membersNode is null)
         {
             resources.Add(ReadPrimitive(reader, id, inherited));
         }
@@ -60,62 +61,63 @@ internal sealed class ResourcesReader(
                 values.Diagnostics.Error(
                     reader.Mapping.Place,
                     Codes.Contradiction,
-                    $"{where} has both 'agent' and 'group'; it is one or the other");
+                    $"{label} has both 'agent' and 'group'; it is one or the other");
             reader.Get("agent"); // Marks the key as known, so that it is not reported twice.
-            foreach (var item in values.List(members, "'group'"))
-                if (values.Named(sets.Fill(item), "resource") is { } member)
+            foreach (var item in values.List(membersNode, "'group'"))
+                if (values.MappingWithId(sets.ApplyTemplate(item), "resource") is { } member)
                     resources.Add(ReadMember(member, inherited));
             if (resources.Count == 0)
-                values.Diagnostics.Error(members.Place, Codes.BadCluster, $"group '{id}' is empty");
+                values.Diagnostics.Error(membersNode.Place, Codes.BadCluster, $"group '{id}' is empty");
         }
 
         reader.Finish();
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
         group = group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores };
-        Add(reader, isUnique, new DatabaseText(values, nodes, reader.Mapping).Read(group));
+        AddGroup(reader, isUnique, new DatabaseResourceReader(values, nodes, reader.Mapping).Read(group));
     }
 
     /// <summary>Adds the group. A globally unique clone or a bundle is added as one group for each instance.</summary>
-    private void Add(MappingReader reader, bool isUnique, ResourceGroup group)
+    private void AddGroup(MappingReader reader, bool isUnique, ResourceGroup group)
     {
-        var where = $"resource '{group.Id}'";
+        var label = $"resource '{group.Id}'";
         var bundle = reader.Get("bundle");
         if (bundle is not null && (reader.Get("group") is null || reader.Get("clone") is not null))
             values.Diagnostics.Error(
                 bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");
         var unique = isUnique
-            ? UniqueCloneText.ReadClone(values, reader.Get("clone"), where, group, nodes.Count)
-            : UniqueCloneText.ReadBundle(values, bundle, where, group);
+            ? UniqueCloneText.ReadClone(values, reader.Get("clone"), label, group, nodes.Count)
+            : UniqueCloneText.ReadBundle(values, bundle, label, group);
         if (unique is null || group.Members.Count == 0) _groups.Add(group);
         else AddInstances(unique, reader.Mapping.Place);
         if (!_groups[^1].IsPromotable && group.Members.Any(each => each.OnFail.Monitor == OnFail.Demote))
             values.Diagnostics.Error(
                 reader.Mapping.Place,
                 Codes.Contradiction,
-                $"nothing of {where} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
-        if (_groups[^1].MigrationObstacle is { } why)
+                $"nothing of {label} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
+        if (_groups[^1].MigrationObstacle is { } obstacle)
             values.Diagnostics.Error(
-                reader.Mapping.Place, Codes.Contradiction, $"remove 'allow-migrate' from {where}: {why}");
+                reader.Mapping.Place, Codes.Contradiction, $"remove 'allow-migrate' from {label}: {obstacle}");
     }
 
     private void AddInstances(UniqueClone clone, Place place)
     {
         // Replace the clone's own locations with a copy for each instance. They are at the end of the list, because
         // they were read last.
-        var first = _admitted.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
-        var admitted = _admitted[first..];
-        _admitted.RemoveRange(first, admitted.Count);
+        var first = _optInLocations.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
+        var cloneLocations = _optInLocations[first..];
+        _optInLocations.RemoveRange(first, cloneLocations.Count);
         foreach (var instance in UniqueCloneText.Instances(clone))
         {
             _groups.Add(instance);
-            _resources = instance.Members[^1].Index + 1;
+            _nextResourceIndex = instance.Members[^1].Index + 1;
             var subject = new Subject(Word: "", instance.Id);
-            _admitted.AddRange(
-                admitted.Select(each => LocationReader.On(subject, each.Node ?? "", score: 0, each.Discovery)));
+            _optInLocations.AddRange(
+                cloneLocations.Select(
+                    each => LocationReader.CreateForNode(subject, each.Node ?? "", score: 0, each.Discovery)));
             foreach (var id in instance.Members.Select(member => member.Id).Union([instance.Id]))
             {
-                if (Names.CheckReferable(id, "instance's id") is { } wrong)
-                    values.Diagnostics.Error(place, Codes.BadName, wrong);
+                if (Names.CheckReferable(id, "instance's id") is { } nameError)
+                    values.Diagnostics.Error(place, Codes.BadName, nameError);
                 else if (!_ids.Add(id) || nodes.All.Contains(id))
                     values.Diagnostics.Error(
                         place, Codes.DuplicateName, $"'{id}' is an instance of '{clone.Id}'; rename the other one");
@@ -133,8 +135,8 @@ internal sealed class ResourcesReader(
                     node.Place,
                     Codes.Contradiction,
                     $"'{key}' concerns a whole group; write it in the meta of the group");
-        var own = ResourceOptions.Member.Read(values, meta, inherited);
-        var resource = ReadPrimitive(reader, id, FinishMeta(meta, own));
+        var withMemberOptions = ResourceOptions.Member.Read(values, meta, inherited);
+        var resource = ReadPrimitive(reader, id, FinishMeta(meta, withMemberOptions));
         reader.MarkUnsupported("clone", "with", "start-after", "group", "prefer", "avoid");
         reader.Finish();
         return resource;
@@ -158,7 +160,7 @@ internal sealed class ResourcesReader(
         var agent = reader.Require("agent");
         var resource = ResourceOptions.Operations.Read(values, reader, withMeta) with
         {
-            Index = _resources++,
+            Index = _nextResourceIndex++,
             Id = id,
             Agent = ReadAgent(agent),
             Parameters = ParameterText.Read(values, reader.Get("params")),
@@ -173,8 +175,8 @@ internal sealed class ResourcesReader(
     private string ReadId(MappingReader reader)
     {
         if (values.Scalar(reader.Require("id"), "'id'") is not { } id) return "";
-        if (Names.CheckReferable(id.Value, "resource's id") is { } wrong)
-            values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
+        if (Names.CheckReferable(id.Value, "resource's id") is { } nameError)
+            values.Diagnostics.Error(id.Place, Codes.BadName, nameError);
         if (!_ids.Add(id.Value))
             values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"resource '{id.Value}' is listed twice");
         if (nodes.All.Contains(id.Value))
@@ -186,10 +188,10 @@ internal sealed class ResourcesReader(
     {
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         var parts = agent.Value.Split(':');
-        var isKnown = parts is ["ocf", _, _] or ["systemd" or "lsb" or "service", _];
+        var hasKnownClass = parts is ["ocf", _, _] or ["systemd" or "lsb" or "service", _];
         // systemd writes a hyphen in the path of a mount unit as \x2d, so allow that backslash in the check below.
         if (parts is ["systemd" or "service", var unit]) parts[1] = unit.Replace("\\x", "x", StringComparison.Ordinal);
-        if (!isKnown || !parts.All(IsAgentName))
+        if (!hasKnownClass || !parts.All(IsValidAgentNamePart))
             values.Diagnostics.Error(
                 agent.Place,
                 Codes.UnknownWord,
@@ -202,7 +204,7 @@ internal sealed class ResourcesReader(
     /// Returns whether a part of an agent's name is valid. The name becomes a path, so it must not be able to lead out
     /// of the agents' folder.
     /// </summary>
-    private static bool IsAgentName(string part) =>
+    private static bool IsValidAgentNamePart(string part) =>
         part.Length > 0
         && part[0] != '.'
         && part.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-' or '.' or '@');
@@ -211,22 +213,23 @@ internal sealed class ResourcesReader(
     private int[] ReadScores(MappingReader reader, string id)
     {
         var scores = new int[nodes.Ids.IndexLimit];
-        Add(reader.Get("prefer"), "'prefer'", sign: 1);
-        Add(reader.Get("avoid"), "'avoid'", sign: -1);
+        AddScores(reader.Get("prefer"), "'prefer'", sign: 1);
+        AddScores(reader.Get("avoid"), "'avoid'", sign: -1);
         return scores;
 
-        void Add(YamlNode? node, string where, int sign)
+        void AddScores(YamlNode? node, string label, int sign)
         {
-            if (values.Mapping(node, where) is not { } mapping) return;
+            if (values.Mapping(node, label) is not { } mapping) return;
             foreach (var (key, value) in mapping.Mapping.Entries)
             {
                 if (nodes.Find(key.Value, key.Place) is not { } found) continue;
-                var score = ScoreText.Read(values, value, where, otherwise: 0);
+                var score = ScoreText.Read(values, value, label, otherwise: 0);
                 scores[found.Index] = Score.Add(scores[found.Index], sign * score);
                 // In an opt-in cluster a score of zero admits the resource, whereas a missing score does not.
                 if (scores[found.Index] == 0 && !properties.SymmetricCluster)
-                    _admitted.Add(
-                        LocationReader.On(new(Word: "", id), nodes.NameOf(found), score: 0, LocationConstraint.Always));
+                    _optInLocations.Add(
+                        LocationReader.CreateForNode(
+                            new(Word: "", id), nodes.NameOf(found), score: 0, LocationConstraint.Always));
             }
         }
     }

@@ -11,14 +11,14 @@ internal static class ScopeCheck
 {
     public static void Check(ClusterConfiguration cluster, YamlMapping file, Diagnostics diagnostics)
     {
-        if (file.Find("fencing") is { } fencing && FaultsOf(cluster).FirstOrDefault() is { } fault)
-            diagnostics.Error(fencing.Place, Codes.BadCluster, fault);
+        if (file.Find("fencing") is { } fencing && FindErrors(cluster).FirstOrDefault() is { } error)
+            diagnostics.Error(fencing.Place, Codes.BadCluster, error);
         // This is only a warning, so that a node still starts with such a file. The DLM will refuse to start.
-        if (!diagnostics.HasErrors && KernelDlm.ObjectionTo(cluster) is { } why)
-            diagnostics.Warning((file.Find("fencing") ?? file).Place, Codes.Unsatisfiable, why);
+        if (!diagnostics.HasErrors && KernelDlm.ObjectionTo(cluster) is { } objection)
+            diagnostics.Warning((file.Find("fencing") ?? file).Place, Codes.Unsatisfiable, objection);
     }
 
-    private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
+    private static IEnumerable<string> FindErrors(ClusterConfiguration cluster)
     {
         foreach (var device in cluster.Fencing)
         {
@@ -35,7 +35,7 @@ internal static class ScopeCheck
             var atRisk = uncovered.Where(each => each.MaxActive < cluster.AllNodes.Count || each.IsPromotable);
             foreach (var resource in atRisk)
                 yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
-                    + $"run on: each level of 'fencing-topology' needs {NeedOf(resource)}";
+                    + $"run on: each level of 'fencing-topology' needs {DescribeRequiredDevice(resource)}";
         }
 
         // Returns the indexes of the resources that the device isolates. A device may list thousands of resources, and
@@ -43,14 +43,14 @@ internal static class ScopeCheck
         IEnumerable<int> CoveredBy(FencingDevice device)
         {
             var listed = device.Resources.ToHashSet();
-            var unlimited = device with { Resources = [] };
+            var deviceWithoutList = device with { Resources = [] };
             return from each in cluster.Resources
-                   where (listed.Count == 0 || listed.Contains(each.Id)) && unlimited.Covers(each)
+                   where (listed.Count == 0 || listed.Contains(each.Id)) && deviceWithoutList.Covers(each)
                    select each.Index;
         }
     }
 
-    private static string NeedOf(Resource resource) => resource.Requires switch
+    private static string DescribeRequiredDevice(Resource resource) => resource.Requires switch
     {
         Requirement.Fencing => "a power switch ('requires: fencing')",
         Requirement.Network => "a device that cuts the network of that resource ('requires: network')",

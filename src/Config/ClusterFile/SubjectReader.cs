@@ -6,17 +6,17 @@ namespace Ocf.Scenarios;
 internal sealed class SubjectReader(ValueReader values, GroupIndex groups, ResourceSets sets)
 {
     /// <summary>
-    /// Reads an id with an optional word from <paramref name="known"/> before it. The id of a tag, a template or a
-    /// globally unique clone yields one subject for each of its resources. Invalid subjects are reported and skipped.
+    /// Reads an id with an optional word from <paramref name="allowedWords"/> before it. The id of a tag, a template or
+    /// a globally unique clone yields one subject for each of its resources. Invalid subjects are reported and skipped.
     /// </summary>
-    public List<Subject> Read(YamlScalar text, string[] words, string[] known)
+    public List<Subject> Read(YamlScalar text, string[] words, string[] allowedWords)
     {
         var subjects = new List<Subject>();
-        var ids = sets.Resolve(words.LastOrDefault("")).SelectMany(groups.InstancesOrItself).Distinct();
+        var ids = sets.Resolve(words.LastOrDefault("")).SelectMany(groups.ExpandInstances).Distinct();
         foreach (var id in ids)
         {
             string[] wordsWithId = id == "" ? [] : [.. words[..^1], id];
-            if (ReadSubject(text, wordsWithId, known) is { } subject) subjects.Add(subject);
+            if (ReadSubject(text, wordsWithId, allowedWords) is { } subject) subjects.Add(subject);
         }
 
         return subjects;
@@ -26,62 +26,64 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     /// Reads the subjects of a colocation or an order. There, a role of a globally unique clone means whichever
     /// instance has that role, and the first instance represents the whole clone.
     /// </summary>
-    public List<Subject> ReadRelated(YamlScalar text, string[] words, string[] known)
+    public List<Subject> ReadForRelation(YamlScalar text, string[] words, string[] allowedWords)
     {
         var related = new List<Subject>();
-        var named = sets.Resolve(words.LastOrDefault("")).ToHashSet();
-        foreach (var subject in Read(text, words, known))
+        var namedIds = sets.Resolve(words.LastOrDefault("")).ToHashSet();
+        foreach (var subject in Read(text, words, allowedWords))
         {
-            var instance = groups.With(subject.Id).First().Instance;
-            if (!subject.NeedsRoles || instance is not { Owner.Id: var clone }) related.Add(subject);
-            else if (!named.Contains(clone))
+            var instance = groups.FindContaining(subject.Id).First().Instance;
+            if (!subject.RequiresPromotable || instance is not { Owner.Id: var clone }) related.Add(subject);
+            else if (!namedIds.Contains(clone))
                 ReportInvalid(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
-            else if (instance.Number == 0) related.Add(subject with { Whole = clone });
+            else if (instance.Number == 0) related.Add(subject with { RepresentedClone = clone });
         }
 
         return related;
     }
 
     /// <summary>The globally unique clone or bundle that the word names as a whole; null if there is none.</summary>
-    public string? CloneIn(string word) =>
-        sets.Resolve(word).FirstOrDefault(id => groups.InstancesOrItself(id).Count() > 1);
+    public string? FindUniqueClone(string word) =>
+        sets.Resolve(word).FirstOrDefault(id => groups.ExpandInstances(id).Count() > 1);
 
     public void ReportInvalid(YamlScalar text, string remedy) =>
         values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {remedy}");
 
     /// <summary>Reads a resource, with the optional word before it that names a role or an action.</summary>
-    private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)
+    private Subject? ReadSubject(YamlScalar text, string[] words, string[] allowedWords)
     {
         if (words.Length is 0 or > 2)
         {
             ReportInvalid(
-                text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
+                text,
+                $"name one resource, with or without one of the words {string.Join(", ", allowedWords)} before it");
             return null;
         }
 
         var word = words.Length == 2 ? words[0].ToLowerInvariant() : "";
-        if (word != "" && !known.Contains(word))
+        if (word != "" && !allowedWords.Contains(word))
         {
-            ReportInvalid(text, $"'{words[0]}' is not one of {string.Join(", ", known)}");
+            ReportInvalid(text, $"'{words[0]}' is not one of {string.Join(", ", allowedWords)}");
             return null;
         }
 
         // A member of a group may be named on its own, unless the group is cloned.
-        var group = groups.Find(words[^1]) ?? groups.With(words[^1]).FirstOrDefault(each => each.CloneOptions is null);
+        var group = groups.Find(words[^1])
+            ?? groups.FindContaining(words[^1]).FirstOrDefault(each => each.CloneOptions is null);
         if (group is null)
         {
-            var inside = groups.With(words[^1]).FirstOrDefault();
+            var containingClone = groups.FindContaining(words[^1]).FirstOrDefault();
             values.Diagnostics.Error(
                 text.Place,
                 Codes.UnknownResource,
-                inside is null
+                containingClone is null
                     ? $"unknown resource '{words[^1]}'.{values.Diagnostics.Suggest(words[^1], groups.Ids)}"
-                    : $"'{words[^1]}' is a part of the clone '{inside.Id}'; name the clone");
+                    : $"'{words[^1]}' is a part of the clone '{containingClone.Id}'; name the clone");
             return null;
         }
 
         var subject = new Subject(word, words[^1]);
-        if (subject.NeedsRoles && !group.IsPromotable)
+        if (subject.RequiresPromotable && !group.IsPromotable)
         {
             ReportInvalid(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
             return null;

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadOnlyList<DeviceEntry> devices)
 {
-    private const string All = "all";
+    private const string AllNodesKey = "all";
 
     /// <summary>
     /// Reads the levels of all nodes. Each key is the name of a node, or <c>all</c> for the nodes that have no key of
@@ -19,14 +19,14 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
     {
         var levels = new List<FencingLevel>();
         if (values.Mapping(node, "'fencing-topology'") is not { } topology) return levels;
-        var own = NodeSet.Empty;
+        var nodesWithOwnLevels = NodeSet.Empty;
         foreach (var (key, _) in topology.Mapping.Entries)
-            if (key.Value != All && nodes.Find(key.Value, key.Place) is { } target)
-                own += target;
+            if (key.Value != AllNodesKey && nodes.Find(key.Value, key.Place) is { } target)
+                nodesWithOwnLevels += target;
         foreach (var (key, value) in topology.Mapping.Entries)
         {
             var targets = NodeSet.Empty;
-            if (key.Value == All) targets = nodes.Ids - own;
+            if (key.Value == AllNodesKey) targets = nodes.Ids - nodesWithOwnLevels;
             else if (nodes.TryFind(key.Value) is { } target) targets = NodeSet.Of(target);
             foreach (var item in values.List(value, $"the levels of '{key.Value}'"))
                 levels.AddRange(ReadLevel(item, targets));
@@ -39,29 +39,29 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
     private List<FencingLevel> ReadLevel(YamlNode node, NodeSet targets)
     {
         IReadOnlyList<YamlNode> items = node is YamlSequence list ? list.Items : [node];
-        var found = new List<FencingDevice>();
+        var levelDevices = new List<FencingDevice>();
         foreach (var item in items)
-            if (values.Scalar(item, "a device of a level") is { } id && Find(id) is { } device)
-                found.Add(device);
-        var hasDuplicates = found.Distinct().Count() != found.Count;
+            if (values.Scalar(item, "a device of a level") is { } id && FindDevice(id) is { } device)
+                levelDevices.Add(device);
+        var hasDuplicates = levelDevices.Distinct().Count() != levelDevices.Count;
         if (items.Count is 0 or > FencingLevel.MaxDevices || hasDuplicates)
             values.Diagnostics.Error(
                 node.Place, Codes.OutOfBounds, $"a level has 1 to {FencingLevel.MaxDevices} different devices");
         var levels = new List<FencingLevel>();
-        if (found.Count != items.Count || found.Count == 0) return levels;
+        if (levelDevices.Count != items.Count || levelDevices.Count == 0) return levels;
         foreach (var target in targets)
         {
-            if (found.Find(device => !device.Targets.Contains(target)) is { } other)
+            if (levelDevices.Find(device => !device.Targets.Contains(target)) is { } unfitDevice)
                 values.Diagnostics.Error(
                     node.Place, Codes.BadCluster,
-                    $"'{other.Id}' does not have {nodes.NameOf(target)} among its 'targets'");
-            levels.Add(new FencingLevel(target, found));
+                    $"'{unfitDevice.Id}' does not have {nodes.NameOf(target)} among its 'targets'");
+            levels.Add(new FencingLevel(target, levelDevices));
         }
 
         return levels;
     }
 
-    private FencingDevice? Find(YamlScalar id)
+    private FencingDevice? FindDevice(YamlScalar id)
     {
         foreach (var entry in devices)
             if (entry.Device.Id == id.Value)

@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Reads <c>utilization</c>: amounts of whatever an administrator counts, such as memory.</summary>
 internal static class UtilizationText
 {
-    private const int Most = 1_000_000;
+    private const int MaxAmount = 1_000_000;
 
     public static IReadOnlyList<KeyValuePair<string, int>> Read(ValueReader values, YamlNode? node)
     {
@@ -11,9 +11,9 @@ internal static class UtilizationText
         var amounts = new List<KeyValuePair<string, int>>();
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
-            if (Names.Check(key.Value, "name of a capacity") is { } wrong)
-                values.Diagnostics.Error(key.Place, Codes.BadName, wrong);
-            var amount = values.Number(value, $"'{key.Value}'", otherwise: 0, least: 0, Most);
+            if (Names.Check(key.Value, "name of a capacity") is { } nameError)
+                values.Diagnostics.Error(key.Place, Codes.BadName, nameError);
+            var amount = values.Number(value, $"'{key.Value}'", otherwise: 0, least: 0, MaxAmount);
             amounts.Add(KeyValuePair.Create(key.Value, amount));
         }
 

@@ -18,21 +18,21 @@ internal static class WatchText
     /// <returns>The resource with the watch options of the YAML node applied.</returns>
     public static Resource Read(ValueReader values, YamlNode? node, Resource resource)
     {
-        if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } text) return resource;
+        if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } section) return resource;
         var failures = values.Number(
-            text.Get("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
-        var watch = ResourceOptions.Watch.Read(values, text, WatchOptions.None) with
+            section.Get("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
+        var watch = ResourceOptions.Watch.Read(values, section, WatchOptions.None) with
         {
-            Monitors = [.. ReadMonitors(values, text.Get("monitors"), resource.MonitorTimeout)],
+            Monitors = [.. ReadMonitors(values, section.Get("monitors"), resource.MonitorTimeout)],
             Failures = failures,
             Window = values.Number(
-                text.Get("out-of"), "'out-of'", otherwise: failures, least: failures, WatchOptions.MaxWindow),
+                section.Get("out-of"), "'out-of'", otherwise: failures, least: failures, WatchOptions.MaxWindow),
         };
-        if (text.Get("reports") is null) watch = watch with { TakesReports = DefaultsOf(watch).TakesReports };
-        text.Finish();
-        foreach (var (key, fault) in FaultsOf(watch, resource.Monitor))
+        if (section.Get("reports") is null) watch = watch with { TakesReports = GetDefaults(watch).TakesReports };
+        section.Finish();
+        foreach (var (key, error) in FindErrors(watch, resource.Monitor))
             values.Diagnostics.Error(
-                (text.Mapping.Find(key) ?? text.Mapping).Place, Codes.Contradiction, $"'{key}' {fault}");
+                (section.Mapping.Find(key) ?? section.Mapping).Place, Codes.Contradiction, $"'{key}' {error}");
         return resource with { Watch = watch };
     }
 
@@ -49,11 +49,11 @@ internal static class WatchText
             .Add("monitors", watch.Monitors.Count == 0 ? null : new YamlSequence(Place: default, [.. monitors]))
             .AddUnless(watch.Failures == 1, "failures", $"{watch.Failures}")
             .AddUnless(watch.Window == watch.Failures, "out-of", $"{watch.Window}")
-            .AddOptions(ResourceOptions.Watch, watch, DefaultsOf(watch));
+            .AddOptions(ResourceOptions.Watch, watch, GetDefaults(watch));
     }
 
     /// <summary>Returns the defaults. Reports are on if heartbeats are expected, as a heartbeat is a report.</summary>
-    private static WatchOptions DefaultsOf(WatchOptions watch) =>
+    private static WatchOptions GetDefaults(WatchOptions watch) =>
         WatchOptions.None with { TakesReports = watch.HeartbeatTimeout > TimeSpan.Zero };
 
     private static IEnumerable<RecurringMonitor> ReadMonitors(ValueReader values, YamlNode? node, TimeSpan timeout)
@@ -71,19 +71,20 @@ internal static class WatchText
     }
 
     /// <summary>Returns each invalid or contradictory option, as its key and the rest of the error message.</summary>
-    private static IEnumerable<(string Key, string Fault)> FaultsOf(WatchOptions watch, TimeSpan plain)
+    private static IEnumerable<(string Key, string Fault)> FindErrors(WatchOptions watch, TimeSpan regularInterval)
     {
         if (watch.Monitors.Count > WatchOptions.MaxMonitors)
             yield return ("monitors", $"has more than {WatchOptions.MaxMonitors} entries");
-        var intervals = watch.Monitors.Select(monitor => monitor.Interval).Append(plain);
+        var intervals = watch.Monitors.Select(monitor => monitor.Interval).Append(regularInterval);
         if (intervals.Any(interval => interval > TimeSpan.Zero && interval <= watch.Jitter))
             yield return ("jitter", "must be shorter than the interval of every monitor");
-        var warns = watch.HeartbeatWarning > TimeSpan.Zero;
-        if (warns && watch.HeartbeatWarning >= watch.HeartbeatTimeout)
+        var hasHeartbeatWarning = watch.HeartbeatWarning > TimeSpan.Zero;
+        if (hasHeartbeatWarning && watch.HeartbeatWarning >= watch.HeartbeatTimeout)
             yield return ("heartbeat-warning", "needs a longer 'heartbeat-timeout'");
         if (watch.HeartbeatLimit > TimeSpan.Zero && watch.HeartbeatLimit < ShortestHeartbeat)
             yield return (
-                warns ? "heartbeat-warning" : "heartbeat-timeout", $"is at least {TimeText.Write(ShortestHeartbeat)}");
+                hasHeartbeatWarning ? "heartbeat-warning" : "heartbeat-timeout",
+                $"is at least {TimeText.Write(ShortestHeartbeat)}");
         if (watch.HeartbeatTimeout > TimeSpan.Zero && !watch.TakesReports)
             yield return ("reports", "cannot be false beside 'heartbeat-timeout': a heartbeat is a report");
         (string, string)[] paths = [("pid-file", watch.PidFile), ("cgroup", watch.Cgroup), ("file", watch.File)];

@@ -9,18 +9,19 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class ZoneCheck
 {
-    private const int MaxLength = 100;
+    private const int MaxPathLength = 100;
 
     /// <summary>Reads a node's <c>zone</c>, a path such as <c>east/rack1</c>. Returns "" if there is none.</summary>
     public static string Read(ValueReader values, YamlNode? node)
     {
         if (values.Scalar(node, "'zone'") is not { } zone) return "";
-        var wrong = zone.Value.Length > MaxLength
-            ? $"'zone' has at most {MaxLength} characters"
+        var nameError = zone.Value.Length > MaxPathLength
+            ? $"'zone' has at most {MaxPathLength} characters"
             : zone.Value.Split(ZoneTree.Separator).Select(part => Names.Check(part, "zone's name"))
                 .FirstOrDefault(each => each is not null);
-        if (wrong is not null)
-            values.Diagnostics.Error(zone.Place, Codes.BadName, $"{wrong}; write a path such as east or east/rack1");
+        if (nameError is not null)
+            values.Diagnostics
+                .Error(zone.Place, Codes.BadName, $"{nameError}; write a path such as east or east/rack1");
         return zone.Value;
     }
 
@@ -32,7 +33,7 @@ internal static class ZoneCheck
         if (zones.Count > 0)
         {
             foreach (var node in nodes)
-                if (FaultOf(node, zones) is { } fault)
+                if (FindZoneError(node, zones) is { } fault)
                     diagnostics.Error(node.Place, Codes.BadCluster, fault);
         }
 
@@ -40,7 +41,7 @@ internal static class ZoneCheck
             diagnostics.Error(
                 nodes[0].Place, Codes.BadCluster,
                 $"{zones.Count} zones of all levels are more than the {ZoneTree.MaxZones} that a cluster can have");
-        if (zones.Count > 0 && CountsNodes(cluster.Quorum) is { } option)
+        if (zones.Count > 0 && FindNodeCountingOption(cluster.Quorum) is { } option)
             diagnostics.Error(
                 (file.Find("quorum") ?? file).Place, Codes.Contradiction,
                 $"{option} counts nodes and ignores zones; remove it, or each 'zone'");
@@ -48,7 +49,7 @@ internal static class ZoneCheck
     }
 
     /// <summary>Returns the quoted name of a quorum option that counts nodes and ignores zones, or null.</summary>
-    public static string? CountsNodes(QuorumOptions quorum) => quorum switch
+    public static string? FindNodeCountingOption(QuorumOptions quorum) => quorum switch
     {
         { TwoNode: true } => "'two-node'",
         { LastManStanding: not null } => "'last-man-standing'",
@@ -60,15 +61,15 @@ internal static class ZoneCheck
     private static void CheckScopes(
         ClusterConfiguration cluster, IReadOnlyList<string> zones, YamlMapping file, Diagnostics diagnostics)
     {
-        var ofConstraints = FaultsOfConstraints(cluster).ToLookup(each => IdInFile(each.Group), each => each.Fault);
-        var written = file.ItemsOf("resources").OfType<YamlMapping>().ToLookup(each => each.TextOf("id"));
+        var conflictsById = FindConstraintConflicts(cluster).ToLookup(each => IdInFile(each.Group), each => each.Fault);
+        var entriesById = file.ItemsOf("resources").OfType<YamlMapping>().ToLookup(each => each.TextOf("id"));
         // The instances of a unique clone share one entry in the file, so only the first one is checked.
         foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
         {
             var id = IdInFile(group);
-            var errors = FaultsOf(group, cluster, zones).Concat(ofConstraints[id]);
+            var errors = FindScopeErrors(group, cluster, zones).Concat(conflictsById[id]);
             if (errors.FirstOrDefault() is not { } fault) continue;
-            var resource = written[id].FirstOrDefault();
+            var resource = entriesById[id].FirstOrDefault();
             var scope = (resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file;
             diagnostics.Error(scope.Place, Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
         }
@@ -80,21 +81,21 @@ internal static class ZoneCheck
     /// Returns the error in a node's zone, or null. A member must be in an innermost zone: one whose <c>zone</c> was
     /// forgotten would weigh as much as a whole zone.
     /// </summary>
-    private static string? FaultOf(NodeEntry node, IReadOnlyList<string> zones)
+    private static string? FindZoneError(NodeEntry node, IReadOnlyList<string> zones)
     {
         if (node.IsRemote)
             return node.Zone == ""
                 ? null
                 : $"the remote node '{node.Name}' works only with the cluster's quorum; remove its 'zone'";
-        if (zones.FirstOrDefault(zone => zone != node.Zone && ZoneTree.IsWithin(zone, node.Zone)) is not { } inner)
+        if (zones.FirstOrDefault(zone => zone != node.Zone && ZoneTree.IsWithin(zone, node.Zone)) is not { } innerZone)
             return null;
         return node.Zone == ""
             ? $"node '{node.Name}' lacks a 'zone', which the other members have; give it one, such as {zones[^1]}"
-            : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such as {inner}";
+            : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such as {innerZone}";
     }
 
     /// <summary>Returns the reasons why the cluster could not obey the group's <c>quorum-scope</c>.</summary>
-    private static IEnumerable<string> FaultsOf(
+    private static IEnumerable<string> FindScopeErrors(
         ResourceGroup group, ClusterConfiguration cluster, IReadOnlyList<string> zones)
     {
         var zone = group.QuorumScope;
@@ -113,33 +114,35 @@ internal static class ZoneCheck
     /// Returns the constraints' conflicts with quorum scopes. Each is an error only if its group has a
     /// <c>quorum-scope</c>.
     /// </summary>
-    private static IEnumerable<(ResourceGroup Group, string Fault)> FaultsOfConstraints(ClusterConfiguration cluster)
+    private static IEnumerable<(ResourceGroup Group, string Fault)> FindConstraintConflicts(
+        ClusterConfiguration cluster)
     {
         foreach (var each in cluster.Tickets)
             yield return (
-                GroupWith(each.Resource),
+                FindGroupContaining(each.Resource),
                 $"would keep it running after the ticket {each.Ticket} is revoked; remove one of the two");
-        foreach (var (dependent, needed) in Needs(cluster))
-            if (GroupWith(needed).QuorumScope != GroupWith(dependent).QuorumScope)
+        foreach (var (dependent, needed) in ListDependencies(cluster))
+            if (FindGroupContaining(needed).QuorumScope != FindGroupContaining(dependent).QuorumScope)
                 yield return (
-                    GroupWith(dependent),
+                    FindGroupContaining(dependent),
                     $"would keep it running without '{needed}', which it needs; give both the same scope");
 
-        ResourceGroup GroupWith(string id) => cluster.Groups[cluster.FindGroupWith(id)];
+        ResourceGroup FindGroupContaining(string id) => cluster.Groups[cluster.FindGroupWith(id)];
     }
 
     /// <summary>
     /// Returns the pairs in which one resource cannot run without the other, because of a mandatory colocation or
     /// order. In an order of stops, the dependent resource comes first. In an order of starts, it comes last.
     /// </summary>
-    private static IEnumerable<(string Dependent, string Needed)> Needs(ClusterConfiguration cluster) =>
+    private static IEnumerable<(string Dependent, string Needed)> ListDependencies(ClusterConfiguration cluster) =>
     [
         .. from each in cluster.Colocations where each.Score >= Score.Infinity select (each.Dependent, each.Primary),
         .. from order in cluster.Orders
-           where order.Kind == OrderKind.Mandatory && Stops(order.FirstAction) == Stops(order.ThenAction)
+           where order.Kind == OrderKind.Mandatory
+               && IsStopOrDemote(order.FirstAction) == IsStopOrDemote(order.ThenAction)
            from first in order.Firsts
-           select Stops(order.FirstAction) ? (first, order.Then) : (order.Then, first),
+           select IsStopOrDemote(order.FirstAction) ? (first, order.Then) : (order.Then, first),
     ];
 
-    private static bool Stops(string action) => action is "stop" or "demote";
+    private static bool IsStopOrDemote(string action) => action is "stop" or "demote";
 }

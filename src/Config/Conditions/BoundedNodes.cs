@@ -12,19 +12,19 @@ internal sealed class BoundedNumber(CountBounds bounds) : NumberNode
 }
 
 /// <summary>The sum of bounded counts over a set of nodes.</summary>
-internal sealed class BoundedSum(Func<NodeId, CountBounds> ask, NodesNode nodes) : NumberNode
+internal sealed class BoundedSum(Func<NodeId, CountBounds> getCount, NodesNode nodes) : NumberNode
 {
     public override int? Value(in Scope scope) => Bounds(scope)?.Exact;
 
     public override CountBounds? Bounds(in Scope scope)
     {
-        if (nodes.Bounds(scope) is not { } meant) return null;
+        if (nodes.Bounds(scope) is not { } nodeBounds) return null;
         var sum = default(CountBounds);
-        foreach (var node in meant.Possible)
+        foreach (var node in nodeBounds.Possible)
         {
-            var count = ask(node);
+            var count = getCount(node);
             // A node that may not be in the set raises only the upper bound.
-            sum += meant.Certain.Contains(node) ? count : count with { Least = 0 };
+            sum += nodeBounds.Certain.Contains(node) ? count : count with { Least = 0 };
         }
 
         return sum;

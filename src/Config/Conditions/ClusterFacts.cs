@@ -14,35 +14,35 @@ public static class ClusterFacts
     /// </summary>
     public static NodeSet Members(this IFacts facts)
     {
-        var quorate = false;
-        foreach (var node in facts.Nodes - facts.RemoteNodes) quorate |= facts.Quorate(node);
-        View? common = null;
+        var isAnyQuorate = false;
+        foreach (var node in facts.Nodes - facts.RemoteNodes) isAnyQuorate |= facts.Quorate(node);
+        View? commonView = null;
         // Compare the views of the quorate nodes or, if there are none, of the running nodes.
         foreach (var node in facts.Nodes - facts.RemoteNodes)
         {
-            var isRelevant = quorate ? facts.Quorate(node) : facts.IsUp(node);
+            var isRelevant = isAnyQuorate ? facts.Quorate(node) : facts.IsUp(node);
             if (!isRelevant) continue;
             if (facts.ViewOf(node) is not { } view) return NodeSet.Empty;
-            if (common is not null && common.Id != view.Id) return NodeSet.Empty;
-            common = view;
+            if (commonView is not null && commonView.Id != view.Id) return NodeSet.Empty;
+            commonView = view;
         }
 
-        return common?.Nodes ?? NodeSet.Empty;
+        return commonView?.Nodes ?? NodeSet.Empty;
     }
 
     /// <summary>Returns whether all running nodes have the same view, and are members of it.</summary>
     public static bool Agreed(this IFacts facts)
     {
-        View? common = null;
+        View? commonView = null;
         foreach (var node in facts.Nodes - facts.RemoteNodes)
         {
             if (!facts.IsUp(node)) continue;
             if (facts.ViewOf(node) is not { } view || !view.Contains(node)) return false;
-            if (common is not null && common.Id != view.Id) return false;
-            common = view;
+            if (commonView is not null && commonView.Id != view.Id) return false;
+            commonView = view;
         }
 
-        return common is not null;
+        return commonView is not null;
     }
 
     /// <summary>Returns whether all these nodes have the same view, which consists of exactly these nodes.</summary>
@@ -50,14 +50,14 @@ public static class ClusterFacts
     public static bool HaveOneView(this IFacts facts, NodeSet nodes, NodeSet besides = default)
     {
         var members = nodes - facts.RemoteNodes;
-        var first = members.IsEmpty ? null : facts.ViewOf(members.Lowest);
-        if (first is null) return false;
-        var nodesInView = first.Nodes | first.Remotes;
+        var firstView = members.IsEmpty ? null : facts.ViewOf(members.Lowest);
+        if (firstView is null) return false;
+        var nodesInView = firstView.Nodes | firstView.Remotes;
         if (nodesInView - besides != nodes) return false;
         foreach (var node in nodes)
         {
             // A remote node has no view of its own. It is quorate while it is attached.
-            var sharesView = members.Contains(node) ? facts.ViewOf(node)?.Id == first.Id : facts.Quorate(node);
+            var sharesView = members.Contains(node) ? facts.ViewOf(node)?.Id == firstView.Id : facts.Quorate(node);
             if (!sharesView) return false;
         }
 

@@ -29,18 +29,18 @@ internal static class Comparisons
     /// <summary>
     /// Compares two ranges. Returns the result if it is the same for all their values, and else null.
     /// </summary>
-    public static bool? Decide(this Comparison comparison, CountBounds left, CountBounds right)
+    public static bool? CompareBounds(this Comparison comparison, CountBounds left, CountBounds right)
     {
-        var lowest = left.Least - right.Most;
-        var highest = left.Most - right.Least;
-        var result = comparison.Compare(lowest, 0);
+        var minDifference = left.Least - right.Most;
+        var maxDifference = left.Most - right.Least;
+        var result = comparison.Compare(minDifference, 0);
         // A comparison depends only on the sign of the difference, so testing both ends and zero covers all values.
-        var isUniform = comparison.Compare(highest, 0) == result
-            && comparison.Compare(Math.Clamp(0, lowest, highest), 0) == result;
+        var isUniform = comparison.Compare(maxDifference, 0) == result
+            && comparison.Compare(Math.Clamp(0, minDifference, maxDifference), 0) == result;
         return isUniform ? result : null;
     }
 
-    public static Comparison? Read(string sign) => sign switch
+    public static Comparison? Parse(string symbol) => symbol switch
     {
         "==" => Comparison.Equal,
         "!=" => Comparison.NotEqual,

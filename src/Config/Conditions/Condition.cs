@@ -36,10 +36,10 @@ public sealed class Condition
         {
             return ConditionBinder.Bind(text, place: default, new ConditionNames(cluster, steps: [], facts));
         }
-        catch (ConditionException fault)
+        catch (ConditionException exception)
         {
-            var mark = new string(' ', fault.At) + new string('^', Math.Max(1, fault.Length));
-            throw new FormatException($"{fault.Message}\n  {text}\n  {mark}");
+            var underline = new string(' ', exception.At) + new string('^', Math.Max(1, exception.Length));
+            throw new FormatException($"{exception.Message}\n  {text}\n  {underline}");
         }
     }
 
@@ -70,16 +70,16 @@ public sealed class Condition
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 
     /// <summary>Returns whether the condition calls the function with that name.</summary>
-    internal bool Asks(string fact) => _parts.Exists(part =>
+    internal bool CallsFunction(string functionName) => _parts.Exists(part =>
     {
         var parenthesis = part.Text.IndexOf('(');
-        return parenthesis >= 0 && part.Text[..parenthesis].Trim() == fact;
+        return parenthesis >= 0 && part.Text[..parenthesis].Trim() == functionName;
     });
 
     /// <summary>
     /// Returns a hash that changes when the result of <see cref="Explain"/> does, without allocating.
     /// </summary>
-    internal ulong Digest(IFacts facts)
+    internal ulong HashExplanation(IFacts facts)
     {
         var scope = new Scope(facts, LoopNode: default);
         var digest = 0UL;
@@ -87,7 +87,7 @@ public sealed class Condition
         {
             var value = part switch
             {
-                BooleanNode truth => truth.Holds(scope) switch { true => 1UL, false => 0UL, null => (ulong?)null },
+                BooleanNode boolean => boolean.Holds(scope) switch { true => 1UL, false => 0UL, null => (ulong?)null },
                 NumberNode number => unchecked((ulong?)number.Value(scope)),
                 NodesNode nodes => nodes.Value(scope)?.Bits,
                 _ => null,
@@ -103,14 +103,14 @@ public sealed class Condition
     public override string ToString() => Text;
 
     private string Explain(Scope scope) =>
-        string.Join(", ", _parts.Select(node => $"{node.Text} is {Show(node, scope)}").Distinct());
+        string.Join(", ", _parts.Select(node => $"{node.Text} is {FormatValue(node, scope)}").Distinct());
 
-    private string Show(ConditionNode node, Scope scope)
+    private string FormatValue(ConditionNode node, Scope scope)
     {
         switch (node)
         {
-            case BooleanNode truth:
-                return truth.Holds(scope) switch { true => "true", false => "false", null => Unknown };
+            case BooleanNode boolean:
+                return boolean.Holds(scope) switch { true => "true", false => "false", null => Unknown };
             case NumberNode number:
                 if (number.Value(scope) is { } value) return $"{value}";
                 return number.Bounds(scope) is { Least: > 0 } bounds ? $"{Unknown} ({bounds})" : Unknown;

@@ -31,7 +31,7 @@ internal sealed class ConditionBinder
         }
         catch (ConditionException e)
         {
-            values.Diagnostics.Error(scalar.Inside(e.At, e.Length, values.Source), e.Code, e.Message);
+            values.Diagnostics.Error(scalar.GetPlaceOfSubstring(e.At, e.Length, values.Source), e.Code, e.Message);
             return null;
         }
     }
@@ -45,7 +45,7 @@ internal sealed class ConditionBinder
 
     private BooleanNode BindBoolean(Syntax syntax) =>
         Bind(syntax) as BooleanNode
-        ?? throw Wrong(
+        ?? throw CreateError(
             syntax, Codes.ConditionType, $"{Quote(syntax)} is neither true nor false; compare it with something");
 
     private ConditionNode Bind(Syntax syntax) => syntax switch
@@ -56,56 +56,57 @@ internal sealed class ConditionBinder
         BinarySyntax { Operator: "or" } or => new OrNode(BindBoolean(or.Left), BindBoolean(or.Right)),
         BinarySyntax { Operator: "implies" } implies =>
             new ImpliesNode(BindBoolean(implies.Left), BindBoolean(implies.Right)),
-        BinarySyntax comparison => Compare(comparison),
-        NameSyntax name => Name(name),
-        ListSyntax list => List(list),
-        CallSyntax call => Call(call),
-        _ => throw Wrong(syntax, Codes.ConditionSyntax, "this means nothing here"),
+        BinarySyntax comparison => BindComparison(comparison),
+        NameSyntax name => BindName(name),
+        ListSyntax list => BindList(list),
+        CallSyntax call => BindCall(call),
+        _ => throw CreateError(syntax, Codes.ConditionSyntax, "this means nothing here"),
     };
 
-    private BooleanNode Compare(BinarySyntax syntax)
+    private BooleanNode BindComparison(BinarySyntax syntax)
     {
         var left = Bind(syntax.Left);
         var right = Bind(syntax.Right);
-        var comparison = Comparisons.Read(syntax.Operator) ?? Comparison.Equal;
+        var comparison = Comparisons.Parse(syntax.Operator) ?? Comparison.Equal;
         if (left is NumberNode leftNumber && right is NumberNode rightNumber)
             return new CompareNumbers(comparison, leftNumber, rightNumber);
         if (comparison is not (Comparison.Equal or Comparison.NotEqual) && left.GetType() != right.GetType())
-            throw Mismatch(syntax, left, right);
-        var equal = comparison == Comparison.Equal;
+            throw CreateMismatchError(syntax, left, right);
+        var isEqualityTest = comparison == Comparison.Equal;
         if (comparison is Comparison.Equal or Comparison.NotEqual)
         {
             if (left is NodesNode leftNodes && right is NodesNode rightNodes)
-                return new CompareNodes(equal, leftNodes, rightNodes);
-            if (left is BooleanNode leftTruth && right is BooleanNode rightTruth)
-                return new CompareBooleans(equal, leftTruth, rightTruth);
+                return new CompareNodes(isEqualityTest, leftNodes, rightNodes);
+            if (left is BooleanNode leftBoolean && right is BooleanNode rightBoolean)
+                return new CompareBooleans(isEqualityTest, leftBoolean, rightBoolean);
         }
 
-        throw Mismatch(syntax, left, right);
+        throw CreateMismatchError(syntax, left, right);
     }
 
-    private ConditionException Mismatch(BinarySyntax syntax, ConditionNode left, ConditionNode right) => Wrong(
-        syntax,
-        Codes.ConditionType,
-        $"'{syntax.Operator}' cannot compare {Type(left)} ({Quote(syntax.Left)}) with {Type(right)} "
-        + $"({Quote(syntax.Right)})");
+    private ConditionException CreateMismatchError(BinarySyntax syntax, ConditionNode left, ConditionNode right) =>
+        CreateError(
+            syntax,
+            Codes.ConditionType,
+            $"'{syntax.Operator}' cannot compare {DescribeType(left)} ({Quote(syntax.Left)}) with {DescribeType(right)} "
+            + $"({Quote(syntax.Right)})");
 
-    private ConditionNode Name(NameSyntax syntax)
+    private ConditionNode BindName(NameSyntax syntax)
     {
         if (syntax.Name is "true" or "false") return new ConstantBoolean(syntax.Name == "true");
         if (_facts.FindWord(syntax.Name) is { } word) return word;
-        if (TryNodes(syntax) is { } nodes) return nodes;
+        if (TryBindNodeName(syntax) is { } nodes) return nodes;
         if (_names.FindResources(syntax.Name) is not null)
-            throw Wrong(
+            throw CreateError(
                 syntax,
                 Codes.ConditionType,
                 $"'{syntax.Name}' is a resource; ask something of it, such as active({syntax.Name})");
         if (_facts.IsNotSupportedYet(syntax.Name))
-            throw Wrong(syntax, Codes.NotSupportedYet, $"'{syntax.Name}' is not supported yet");
+            throw CreateError(syntax, Codes.NotSupportedYet, $"'{syntax.Name}' is not supported yet");
         if (_facts.FindFunction(syntax.Name) is { } function)
-            throw Wrong(
+            throw CreateError(
                 syntax, Codes.WrongArguments, $"'{syntax.Name}' needs its arguments: {function.Usage}");
-        throw Wrong(
+        throw CreateError(
             syntax,
             Codes.UnknownNode,
             $"'{syntax.Name}' is no node and no word that is known "
@@ -113,96 +114,100 @@ internal sealed class ConditionBinder
     }
 
     /// <summary>Binds <c>all</c>, <c>$node</c> or the name of a node. Returns null for any other name.</summary>
-    private NodesNode? TryNodes(NameSyntax syntax)
+    private NodesNode? TryBindNodeName(NameSyntax syntax)
     {
         if (syntax.Name == "all") return new ConstantNodes(_names.AllNodes);
         if (syntax.Name != "$node")
             return _names.FindNode(syntax.Name) is { } node ? new ConstantNodes(NodeSet.Of(node)) : null;
         if (!_loopNodeAllowed)
-            throw Wrong(
+            throw CreateError(
                 syntax, Codes.UnknownNode, "'$node' means something only inside the 'each' of a 'rolling' step");
         return new LoopNodeNode();
     }
 
-    private UnionNodes List(ListSyntax syntax) => new([.. syntax.Items.Select(Nodes)]);
+    private UnionNodes BindList(ListSyntax syntax) => new([.. syntax.Items.Select(BindNodes)]);
 
-    private NodesNode Nodes(Syntax syntax) =>
+    private NodesNode BindNodes(Syntax syntax) =>
         Bind(syntax) as NodesNode
-        ?? throw Wrong(syntax, Codes.ConditionType, $"{Quote(syntax)} is not a node");
+        ?? throw CreateError(syntax, Codes.ConditionType, $"{Quote(syntax)} is not a node");
 
-    private ConditionNode Call(CallSyntax syntax)
+    private ConditionNode BindCall(CallSyntax syntax)
     {
         var function = _facts.FindFunction(syntax.Name)
-            ?? throw Wrong(
-                syntax with { Length = syntax.Name.Length }, UnknownCode(syntax.Name), _facts.Unknown(syntax.Name));
-        if (syntax.Arguments.Count < function.Least || syntax.Arguments.Count > function.Parameters.Count)
-            throw Wrong(
+            ?? throw CreateError(
+                syntax with { Length = syntax.Name.Length }, GetUnknownFunctionCode(syntax.Name),
+                _facts.DescribeUnknownFunction(syntax.Name));
+        if (syntax.Arguments.Count < function.RequiredArgumentCount
+            || syntax.Arguments.Count > function.Parameters.Count)
+            throw CreateError(
                 syntax,
                 Codes.WrongArguments,
-                $"'{syntax.Name}' takes {function.CountText}, not {syntax.Arguments.Count}: {function.Usage}");
+                $"'{syntax.Name}' takes {function.ArgumentCountText}, not {syntax.Arguments.Count}: {function.Usage}");
         var arguments = syntax.Arguments.Select((each, i) =>
-            Argument(function, function.Parameters[i], each)).ToArray();
-        return function.Make(arguments, _text.Substring(syntax.At, syntax.Length));
+            BindArgument(function, function.Parameters[i], each)).ToArray();
+        return function.CreateNode(arguments, _text.Substring(syntax.At, syntax.Length));
     }
 
-    private string UnknownCode(string name) =>
+    private string GetUnknownFunctionCode(string name) =>
         _facts.IsNotSupportedYet(name) ? Codes.NotSupportedYet : Codes.UnknownFunction;
 
-    private Argument Argument(Fact function, ParameterKind kind, Syntax syntax)
+    private Argument BindArgument(Fact function, ParameterKind kind, Syntax syntax)
     {
         var name = (syntax as NameSyntax)?.Name;
         switch (kind)
         {
             case ParameterKind.Resource:
                 if (name is not null && _names.FindResources(name) is { } resources) return new Argument(resources);
-                throw Wrong(
+                throw CreateError(
                     syntax,
                     Codes.UnknownResource,
                     $"unknown resource {Quote(syntax)} in "
-                    + $"'{function.Name}'.{Hint(name, _names.Resources, "resources")}");
+                    + $"'{function.Name}'.{FormatHint(name, _names.Resources, "resources")}");
             case ParameterKind.Step:
                 var step = name is null ? -1 : _names.FindStep(name);
                 if (step >= 0) return new Argument([step]);
-                throw Wrong(
+                throw CreateError(
                     syntax,
                     Codes.UnknownStep,
-                    $"unknown step {Quote(syntax)} in '{function.Name}'.{Hint(name, _names.Steps, "steps")}");
+                    $"unknown step {Quote(syntax)} in '{function.Name}'.{FormatHint(name, _names.Steps, "steps")}");
             case ParameterKind.Members:
                 if (name == "members") return new Argument(indices: []);
-                throw Wrong(
+                throw CreateError(
                     syntax, Codes.WrongArguments, $"'{function.Name}' is asked of members only: {function.Usage}");
             default:
-                return NodesArgument(function, syntax, name);
+                return BindNodesArgument(function, syntax, name);
         }
     }
 
-    private Argument NodesArgument(Fact function, Syntax syntax, string? name)
+    private Argument BindNodesArgument(Fact function, Syntax syntax, string? name)
     {
         if (name == "any") return new Argument(new ConstantNodes(_names.AllNodes), Quantifier.Any);
         if (name == "majority") return new Argument(new ConstantNodes(_names.AllNodes), Quantifier.Majority);
         if (name is not null && name != "members" && _names.FindResources(name) is not null)
-            throw Wrong(
+            throw CreateError(
                 syntax,
                 Codes.ConditionType,
                 $"'{name}' is a resource, but '{function.Name}' is asked of nodes: {function.Usage}");
-        if (syntax is NameSyntax word && TryNodes(word) is null && _facts.FindWord(word.Name) is null)
-            throw Wrong(
+        if (syntax is NameSyntax word && TryBindNodeName(word) is null && _facts.FindWord(word.Name) is null)
+            throw CreateError(
                 syntax,
                 Codes.UnknownNode,
-                $"unknown node '{name}' in '{function.Name}'.{Hint(name, _names.Nodes, "nodes")}");
-        return new Argument(Nodes(syntax), Quantifier.Each);
+                $"unknown node '{name}' in '{function.Name}'.{FormatHint(name, _names.Nodes, "nodes")}");
+        return new Argument(BindNodes(syntax), Quantifier.Each);
     }
 
     /// <summary>Suggests the name that was probably meant, or else lists the first ten known names.</summary>
-    private static string Hint(string? name, IReadOnlyList<string> known, string what)
+    private static string FormatHint(string? name, IReadOnlyList<string> known, string pluralNoun)
     {
         var hint = name is null ? "" : Suggestion.For(name, known);
         var listed = known.Where(each => each != "").Take(10).ToList();
         if (hint != "") return hint;
-        return listed.Count == 0 ? $" There are no {what}." : $" The {what} are {string.Join(", ", listed)}.";
+        return listed.Count == 0
+            ? $" There are no {pluralNoun}."
+            : $" The {pluralNoun} are {string.Join(", ", listed)}.";
     }
 
-    private static string Type(ConditionNode node) => node switch
+    private static string DescribeType(ConditionNode node) => node switch
     {
         BooleanNode => "a truth",
         NumberNode => "a number",
@@ -213,6 +218,6 @@ internal sealed class ConditionBinder
         ? $"this '{binary.Operator}'"
         : $"'{_text.Substring(syntax.At, syntax.Length)}'";
 
-    private static ConditionException Wrong(Syntax syntax, string code, string message) =>
+    private static ConditionException CreateError(Syntax syntax, string code, string message) =>
         new(code, syntax.At, syntax.Length, message);
 }

@@ -12,9 +12,9 @@ internal sealed class ConditionParser
 
     private const int MaxDepth = 50;
 
-    private static readonly string[] Comparisons = ["==", "!=", "<=", ">=", "<", ">"];
+    private static readonly string[] ComparisonOperators = ["==", "!=", "<=", ">=", "<", ">"];
 
-    private static readonly string[] Words = ["and", "or", "implies", "not"];
+    private static readonly string[] Keywords = ["and", "or", "implies", "not"];
 
     private readonly List<Token> _tokens;
     private int _next;
@@ -29,22 +29,24 @@ internal sealed class ConditionParser
         if (text.Length > MaxLength)
             throw new ConditionException(
                 Codes.ConditionSyntax, at: 0, length: 1, $"a condition has at most {MaxLength} characters");
-        var parser = new ConditionParser(Tokens.Of(text));
-        var whole = parser.Implication();
-        if (parser.Current.Kind != TokenKind.End) throw parser.Unexpected("'and', 'or', 'implies' or the end");
-        return whole;
+        var parser = new ConditionParser(ConditionLexer.Tokenize(text));
+        var root = parser.ParseImplication();
+        if (parser.Current.Kind != TokenKind.End)
+            throw parser.CreateUnexpectedTokenError("'and', 'or', 'implies' or the end");
+        return root;
     }
 
-    private Syntax Implication()
+    private Syntax ParseImplication()
     {
         _depth++;
         if (_depth > MaxDepth)
             throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 1, "this is nested too deeply");
-        var left = Binary("or", () => Binary("and", Negation));
+        var left = ParseBinary("or", () => ParseBinary("and", ParseNegation));
         if (Current.Is("implies"))
         {
-            var sign = Take();
-            left = new BinarySyntax(sign.At, sign.Text.Length, sign.Text, left, Implication());
+            var operatorToken = Advance();
+            left = new BinarySyntax(
+                operatorToken.At, operatorToken.Text.Length, operatorToken.Text, left, ParseImplication());
         }
 
         _depth--;
@@ -52,93 +54,94 @@ internal sealed class ConditionParser
     }
 
     /// <summary>Parses one or more operands that are joined by a left-associative operator.</summary>
-    private Syntax Binary(string word, Func<Syntax> operand)
+    private Syntax ParseBinary(string keyword, Func<Syntax> parseOperand)
     {
-        var left = operand();
-        while (Current.Is(word))
+        var left = parseOperand();
+        while (Current.Is(keyword))
         {
-            var sign = Take();
-            left = new BinarySyntax(sign.At, sign.Text.Length, word, left, operand());
+            var operatorToken = Advance();
+            left = new BinarySyntax(operatorToken.At, operatorToken.Text.Length, keyword, left, parseOperand());
         }
 
         return left;
     }
 
-    private Syntax Negation()
+    private Syntax ParseNegation()
     {
-        if (!Current.Is("not")) return Comparison();
+        if (!Current.Is("not")) return ParseComparison();
         _depth++;
         if (_depth > MaxDepth)
             throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 3, "this is nested too deeply");
-        var sign = Take();
-        var negated = new NotSyntax(sign.At, sign.Text.Length, Negation());
+        var operatorToken = Advance();
+        var negated = new NotSyntax(operatorToken.At, operatorToken.Text.Length, ParseNegation());
         _depth--;
         return negated;
     }
 
-    private Syntax Comparison()
+    private Syntax ParseComparison()
     {
-        var left = Operand();
-        if (Current.Kind != TokenKind.Symbol || !Comparisons.Contains(Current.Text)) return left;
-        var sign = Take();
-        var compared = new BinarySyntax(sign.At, sign.Text.Length, sign.Text, left, Operand());
-        if (Current.Kind == TokenKind.Symbol && Comparisons.Contains(Current.Text))
-            throw Unexpected("'and': a comparison has two sides");
+        var left = ParseOperand();
+        if (Current.Kind != TokenKind.Symbol || !ComparisonOperators.Contains(Current.Text)) return left;
+        var operatorToken = Advance();
+        var compared =
+            new BinarySyntax(operatorToken.At, operatorToken.Text.Length, operatorToken.Text, left, ParseOperand());
+        if (Current.Kind == TokenKind.Symbol && ComparisonOperators.Contains(Current.Text))
+            throw CreateUnexpectedTokenError("'and': a comparison has two sides");
         return compared;
     }
 
-    private Syntax Operand()
+    private Syntax ParseOperand()
     {
         var token = Current;
-        if (token.Kind == TokenKind.Number) return Number(Take());
+        if (token.Kind == TokenKind.Number) return ParseNumber(Advance());
         if (token.Is("("))
         {
-            Take();
-            var inner = Implication();
+            Advance();
+            var inner = ParseImplication();
             Expect(")");
             return inner;
         }
 
         if (token.Is("["))
         {
-            Take();
-            var items = Items("]");
-            return new ListSyntax(token.At, End() - token.At, items);
+            Advance();
+            var items = ParseItems("]");
+            return new ListSyntax(token.At, GetPreviousTokenEnd() - token.At, items);
         }
 
-        if (token.Kind != TokenKind.Name || Words.Contains(token.Text)) throw Unexpected("a value");
-        Take();
+        if (token.Kind != TokenKind.Name || Keywords.Contains(token.Text)) throw CreateUnexpectedTokenError("a value");
+        Advance();
         if (!Current.Is("(")) return new NameSyntax(token.At, token.Text.Length, token.Text);
-        Take();
-        var arguments = Items(")");
-        return new CallSyntax(token.At, End() - token.At, token.Text, arguments);
+        Advance();
+        var arguments = ParseItems(")");
+        return new CallSyntax(token.At, GetPreviousTokenEnd() - token.At, token.Text, arguments);
     }
 
     /// <summary>Parses a comma-separated list, up to and including its closing bracket.</summary>
-    private List<Syntax> Items(string close)
+    private List<Syntax> ParseItems(string closingBracket)
     {
         var items = new List<Syntax>();
-        if (Current.Is(close))
+        if (Current.Is(closingBracket))
         {
-            Take();
+            Advance();
             return items;
         }
 
         while (true)
         {
-            items.Add(Implication());
+            items.Add(ParseImplication());
             if (Current.Is(","))
             {
-                Take();
+                Advance();
                 continue;
             }
 
-            Expect(close);
+            Expect(closingBracket);
             return items;
         }
     }
 
-    private static NumberSyntax Number(Token token)
+    private static NumberSyntax ParseNumber(Token token)
     {
         if (!int.TryParse(token.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
             throw new ConditionException(
@@ -147,19 +150,19 @@ internal sealed class ConditionParser
     }
 
     /// <summary>Where the token before the current one ended.</summary>
-    private int End() => _tokens[_next - 1].At + _tokens[_next - 1].Text.Length;
+    private int GetPreviousTokenEnd() => _tokens[_next - 1].At + _tokens[_next - 1].Text.Length;
 
-    private Token Take() => _tokens[_next++];
+    private Token Advance() => _tokens[_next++];
 
     private void Expect(string symbol)
     {
-        if (!Current.Is(symbol)) throw Unexpected($"'{symbol}'");
-        Take();
+        if (!Current.Is(symbol)) throw CreateUnexpectedTokenError($"'{symbol}'");
+        Advance();
     }
 
-    private ConditionException Unexpected(string wanted) => new(
+    private ConditionException CreateUnexpectedTokenError(string expected) => new(
         Codes.ConditionSyntax,
         Current.At,
         Math.Max(1, Current.Text.Length),
-        $"expected {wanted} here, not {Current}");
+        $"expected {expected} here, not {Current}");
 }

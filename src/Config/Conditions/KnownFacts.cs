@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
 {
     /// <summary>Names that the language reserves for facts that are not implemented yet.</summary>
-    private static readonly string[] Later =
+    private static readonly string[] ReservedNames =
     [
         "version", "lock_compatible", "lock_queue", "lock_waits", "lock_recovery", "holds_lock",
         "attribute", "same_view", "same_members",
@@ -12,7 +12,7 @@ internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
 
     public IEnumerable<string> Names => facts.Select(fact => fact.Name).Distinct();
 
-    public bool IsNotSupportedYet(string name) => Later.Contains(name) && !Names.Contains(name);
+    public bool IsNotSupportedYet(string name) => ReservedNames.Contains(name) && !Names.Contains(name);
 
     /// <summary>Finds a fact that takes arguments.</summary>
     public Fact? FindFunction(string name) =>
@@ -20,9 +20,9 @@ internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
 
     /// <summary>Finds a fact that takes no arguments, and returns its expression node.</summary>
     public ConditionNode? FindWord(string name) =>
-        facts.FirstOrDefault(fact => fact.Name == name && fact.Parameters.Count == 0)?.Make([], name);
+        facts.FirstOrDefault(fact => fact.Name == name && fact.Parameters.Count == 0)?.CreateNode([], name);
 
-    public string Unknown(string name) => IsNotSupportedYet(name)
+    public string DescribeUnknownFunction(string name) => IsNotSupportedYet(name)
         ? $"'{name}' is not supported yet"
         : $"unknown function '{name}'.{Suggestion.For(name, Names)}";
 }

@@ -17,7 +17,7 @@ public static class LiveFacts
         Fact.OfNode(
             "impaired",
             "impaired(alice): how many links to the peers that it hears are lossy or down, counted by network",
-            static (facts, node) => NumberOf(facts, node, PeerReports.ImpairedLinks)),
+            static (facts, node) => ReadGauge(facts, node, PeerReports.ImpairedLinks)),
     ];
 
     internal static IReadOnlyList<Fact> Membership { get; } =
@@ -54,7 +54,7 @@ public static class LiveFacts
         Fact.OfNode(
             "group_members",
             "group_members(alice): how many members of groups it knows",
-            static (facts, node) => NumberOf(facts, node, GroupMessaging.MembersGauge)),
+            static (facts, node) => ReadGauge(facts, node, GroupMessaging.MembersGauge)),
     ];
 
     internal static IReadOnlyList<Fact> State { get; } =
@@ -62,7 +62,7 @@ public static class LiveFacts
         Fact.OfNode(
             "revision",
             "revision(alice): how many commands its copy of the replicated state has applied",
-            static (facts, node) => NumberOf(facts, node, ReplicatedState.RevisionGauge)),
+            static (facts, node) => ReadGauge(facts, node, ReplicatedState.RevisionGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Transactions { get; } =
@@ -71,7 +71,7 @@ public static class LiveFacts
             "commits",
             "commits(alice): how many transactions of clients on it were committed in several stores, in its "
             + "current incarnation",
-            static (facts, node) => NumberOf(facts, node, TransactionMonitor.CommitsGauge)),
+            static (facts, node) => ReadGauge(facts, node, TransactionMonitor.CommitsGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Attributes { get; } =
@@ -79,7 +79,7 @@ public static class LiveFacts
         Fact.OfNode(
             "attributes",
             "attributes(alice): how many attributes of nodes it knows",
-            static (facts, node) => NumberOf(facts, node, NodeAttributes.KnownGauge)),
+            static (facts, node) => ReadGauge(facts, node, NodeAttributes.KnownGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Locks { get; } =
@@ -87,15 +87,15 @@ public static class LiveFacts
         Fact.OfNode(
             "locks",
             "locks(alice): how many locks clients on it have or want, while it has quorum",
-            static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, LockManager.LocksGauge) : 0),
+            static (facts, node) => facts.Quorate(node) ? ReadGauge(facts, node, LockManager.LocksGauge) : 0),
         Fact.OfNode(
             "grants",
             "grants(alice): how many locks, and new modes of locks, clients on it got in this incarnation",
-            static (facts, node) => NumberOf(facts, node, LockManager.GrantsGauge)),
+            static (facts, node) => ReadGauge(facts, node, LockManager.GrantsGauge)),
         Fact.OfNode(
             "deadlocks",
             "deadlocks(alice): how many requests for locks it refused in this incarnation to end a deadlock",
-            static (facts, node) => NumberOf(facts, node, LockManager.DeadlocksGauge)),
+            static (facts, node) => ReadGauge(facts, node, LockManager.DeadlocksGauge)),
     ];
 
     internal static IReadOnlyList<Fact> Fencing { get; } =
@@ -132,7 +132,7 @@ public static class LiveFacts
             "primary",
             "primary(db): the nodes on which it has the promoted role",
             static (facts, resources) => facts.PromotedOn(resources)),
-        Fact.OfResources("failcount", "failcount(vip): how many of its actions failed", FailCount),
+        Fact.OfResources("failcount", "failcount(vip): how many of its actions failed", SumFailCounts),
         Fact.OfNodeAndResources(
             "active_on",
             "active_on(alice), active_on(alice, vip): how many resources are active there",
@@ -165,13 +165,13 @@ public static class LiveFacts
     /// Reads a gauge. Returns null if the value is too large for a condition's integers, as the revision is after a
     /// recovery.
     /// </summary>
-    private static int? NumberOf(IFacts facts, NodeId node, Gauge gauge)
+    private static int? ReadGauge(IFacts facts, NodeId node, Gauge gauge)
     {
         var number = gauge.In(facts.StatusOf(node, gauge.Component)) ?? 0;
         return number <= int.MaxValue ? (int)number : null;
     }
 
-    private static int? FailCount(IFacts facts, int[] resources)
+    private static int? SumFailCounts(IFacts facts, int[] resources)
     {
         var sum = 0;
         foreach (var resource in resources) sum += facts.FailCount(resource);

@@ -17,25 +17,25 @@ internal enum Quantifier
 /// <summary>
 /// A predicate applied to a set of nodes: <c>up(alice)</c>, <c>fenced(any)</c>, <c>quorate(majority)</c>.
 /// </summary>
-internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier quantifier, NodesNode nodes)
+internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> predicate, Quantifier quantifier, NodesNode nodes)
     : BooleanNode
 {
     public override bool? Holds(in Scope scope)
     {
-        if (nodes.Value(scope) is not { } meant) return HoldsWithinBounds(scope);
-        var trueOf = 0;
-        var unknown = 0;
-        foreach (var node in meant)
+        if (nodes.Value(scope) is not { } nodeSet) return HoldsWithinBounds(scope);
+        var trueCount = 0;
+        var unknownCount = 0;
+        foreach (var node in nodeSet)
         {
-            var answer = ask(scope.Facts, node);
-            if (answer == true) trueOf++;
-            else if (answer is null) unknown++;
+            var answer = predicate(scope.Facts, node);
+            if (answer == true) trueCount++;
+            else if (answer is null) unknownCount++;
         }
 
         // Unknown answers make the result unknown only if they could still change it.
-        var least = IsEnough(trueOf, meant.Count);
-        var holdsAtBest = IsEnough(trueOf + unknown, meant.Count);
-        return least == holdsAtBest ? least : null;
+        var holdsAtWorst = SatisfiesQuantifier(trueCount, nodeSet.Count);
+        var holdsAtBest = SatisfiesQuantifier(trueCount + unknownCount, nodeSet.Count);
+        return holdsAtWorst == holdsAtBest ? holdsAtWorst : null;
     }
 
     /// <summary>
@@ -44,23 +44,23 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier 
     /// </summary>
     private bool? HoldsWithinBounds(in Scope scope)
     {
-        if (quantifier != Quantifier.Each || nodes.Bounds(scope) is not { } meant) return null;
-        var holdsForAll = !meant.Certain.IsEmpty;
-        foreach (var node in meant.Possible)
+        if (quantifier != Quantifier.Each || nodes.Bounds(scope) is not { } bounds) return null;
+        var holdsForAll = !bounds.Certain.IsEmpty;
+        foreach (var node in bounds.Possible)
         {
-            var answer = ask(scope.Facts, node);
-            if (answer == false && meant.Certain.Contains(node)) return false;
+            var answer = predicate(scope.Facts, node);
+            if (answer == false && bounds.Certain.Contains(node)) return false;
             holdsForAll &= answer == true;
         }
 
         return holdsForAll ? true : null;
     }
 
-    private bool IsEnough(int trueOf, int meant) => quantifier switch
+    private bool SatisfiesQuantifier(int trueCount, int nodeCount) => quantifier switch
     {
-        Quantifier.Any => trueOf > 0,
-        Quantifier.Majority => trueOf * 2 > meant,
-        _ => trueOf > 0 && trueOf == meant,
+        Quantifier.Any => trueCount > 0,
+        Quantifier.Majority => trueCount * 2 > nodeCount,
+        _ => trueCount > 0 && trueCount == nodeCount,
     };
 
     public override void Visit(Action<ConditionNode> visitor)

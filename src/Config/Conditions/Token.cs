@@ -17,53 +17,54 @@ internal readonly record struct Token(TokenKind Kind, int At, string Text)
 }
 
 /// <summary>The lexer: splits a condition into names, numbers and symbols.</summary>
-internal static class Tokens
+internal static class ConditionLexer
 {
     private static readonly string[] Symbols = ["==", "!=", "<=", ">=", "<", ">", "(", ")", "[", "]", ","];
 
-    public static List<Token> Of(string text)
+    public static List<Token> Tokenize(string text)
     {
         var tokens = new List<Token>();
-        var at = 0;
-        while (at < text.Length)
+        var offset = 0;
+        while (offset < text.Length)
         {
-            if (char.IsWhiteSpace(text[at]))
+            if (char.IsWhiteSpace(text[offset]))
             {
-                at++;
+                offset++;
                 continue;
             }
 
-            var token = Next(text, at);
+            var token = ReadToken(text, offset);
             tokens.Add(token);
-            at += token.Text.Length;
+            offset += token.Text.Length;
         }
 
         tokens.Add(new Token(TokenKind.End, text.Length, Text: ""));
         return tokens;
     }
 
-    private static Token Next(string text, int at)
+    private static Token ReadToken(string text, int offset)
     {
         foreach (var symbol in Symbols)
-            if (text.AsSpan(at).StartsWith(symbol))
-                return new Token(TokenKind.Symbol, at, symbol);
-        var end = at;
+            if (text.AsSpan(offset).StartsWith(symbol))
+                return new Token(TokenKind.Symbol, offset, symbol);
+        var end = offset;
         while (end < text.Length && IsNameCharacter(text[end])) end++;
-        if (end == at) throw new ConditionException(Codes.ConditionSyntax, at, length: 1, Unexpected(text, at));
-        var word = text[at..end];
-        return new Token(word.All(char.IsAsciiDigit) ? TokenKind.Number : TokenKind.Name, at, word);
+        if (end == offset) throw new ConditionException(
+            Codes.ConditionSyntax, offset, length: 1, DescribeUnexpectedCharacter(text, offset));
+        var word = text[offset..end];
+        return new Token(word.All(char.IsAsciiDigit) ? TokenKind.Number : TokenKind.Name, offset, word);
     }
 
     private static bool IsNameCharacter(char character) =>
         char.IsAsciiLetterOrDigit(character) || character is '_' or '-' or '.' or '$';
 
-    private static string Unexpected(string text, int at) => text[at] switch
+    private static string DescribeUnexpectedCharacter(string text, int offset) => text[offset] switch
     {
         '=' => "'=' alone means nothing here; write == to compare",
         '!' => "'!' alone means nothing here; write not",
         '&' => "'&' means nothing here; write and",
         '|' => "'|' means nothing here; write or",
-        '+' or '*' or '/' => $"'{text[at]}' means nothing here: conditions compare, they do not calculate",
-        _ => $"'{text[at]}' means nothing here",
+        '+' or '*' or '/' => $"'{text[offset]}' means nothing here: conditions compare, they do not calculate",
+        _ => $"'{text[offset]}' means nothing here",
     };
 }

@@ -15,7 +15,7 @@ internal sealed class NotNode(BooleanNode operand) : BooleanNode
 /// <summary>
 /// A boolean expression with two operands. The operators use three-valued logic, in which null means unknown.
 /// </summary>
-internal abstract class PairNode(ConditionNode left, ConditionNode right) : BooleanNode
+internal abstract class BinaryNode(ConditionNode left, ConditionNode right) : BooleanNode
 {
     public override void Visit(Action<ConditionNode> visitor)
     {
@@ -24,69 +24,73 @@ internal abstract class PairNode(ConditionNode left, ConditionNode right) : Bool
     }
 }
 
-internal sealed class AndNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
+internal sealed class AndNode(BooleanNode left, BooleanNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope)
     {
-        var first = left.Holds(scope);
-        if (first == false) return false;
-        return first & right.Holds(scope);
+        var leftValue = left.Holds(scope);
+        if (leftValue == false) return false;
+        return leftValue & right.Holds(scope);
     }
 }
 
-internal sealed class OrNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
+internal sealed class OrNode(BooleanNode left, BooleanNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope)
     {
-        var first = left.Holds(scope);
-        if (first == true) return true;
-        return first | right.Holds(scope);
+        var leftValue = left.Holds(scope);
+        if (leftValue == true) return true;
+        return leftValue | right.Holds(scope);
     }
 }
 
-internal sealed class ImpliesNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
+internal sealed class ImpliesNode(BooleanNode left, BooleanNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope)
     {
-        var first = left.Holds(scope);
-        if (first == false) return true;
-        return !first | right.Holds(scope);
+        var leftValue = left.Holds(scope);
+        if (leftValue == false) return true;
+        return !leftValue | right.Holds(scope);
     }
 }
 
-internal sealed class CompareNumbers(Comparison comparison, NumberNode left, NumberNode right) : PairNode(left, right)
+internal sealed class CompareNumbers(Comparison comparison, NumberNode left, NumberNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>
-        left.Bounds(scope) is { } one && right.Bounds(scope) is { } other ? comparison.Decide(one, other) : null;
+        left.Bounds(scope) is { } leftValue && right.Bounds(scope) is { } rightValue
+            ? comparison.CompareBounds(leftValue, rightValue)
+            : null;
 }
 
 /// <summary>
 /// Tests two sets of nodes for equality or inequality. Their bounds may decide this even if the sets are not known
 /// exactly.
 /// </summary>
-internal sealed class CompareNodes(bool equal, NodesNode left, NodesNode right) : PairNode(left, right)
+internal sealed class CompareNodes(bool isEqualityTest, NodesNode left, NodesNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope)
     {
-        if (left.Bounds(scope) is not { } one || right.Bounds(scope) is not { } other) return null;
-        var mayBeEqual = (one.Certain - other.Possible).IsEmpty && (other.Certain - one.Possible).IsEmpty;
-        if (!mayBeEqual) return !equal;
-        return one.Exact is null || other.Exact is null ? null : equal;
+        if (left.Bounds(scope) is not { } leftValue || right.Bounds(scope) is not { } rightValue) return null;
+        var mayBeEqual =
+            (leftValue.Certain - rightValue.Possible).IsEmpty && (rightValue.Certain - leftValue.Possible).IsEmpty;
+        if (!mayBeEqual) return !isEqualityTest;
+        return leftValue.Exact is null || rightValue.Exact is null ? null : isEqualityTest;
     }
 }
 
 /// <summary>Tests two boolean values for equality or inequality.</summary>
-internal sealed class CompareBooleans(bool equal, BooleanNode left, BooleanNode right) : PairNode(left, right)
+internal sealed class CompareBooleans(bool isEqualityTest, BooleanNode left, BooleanNode right)
+    : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope)
     {
-        if (left.Holds(scope) is not { } one || right.Holds(scope) is not { } other) return null;
-        return equal ? one == other : one != other;
+        if (left.Holds(scope) is not { } leftValue || right.Holds(scope) is not { } rightValue) return null;
+        return isEqualityTest ? leftValue == rightValue : leftValue != rightValue;
     }
 }
 
 /// <summary>A boolean fact that takes no nodes: <c>stable</c>, <c>done(step)</c>, <c>takeover(r)</c>.</summary>
-internal sealed class FactNode(Func<IFacts, bool?> ask) : BooleanNode
+internal sealed class FactNode(Func<IFacts, bool?> evaluate) : BooleanNode
 {
-    public override bool? Holds(in Scope scope) => ask(scope.Facts);
+    public override bool? Holds(in Scope scope) => evaluate(scope.Facts);
 }

@@ -8,19 +8,19 @@ internal sealed class ConstantNumber(int value) : NumberNode
 }
 
 /// <summary>A numeric fact that takes no nodes: <c>active(vip)</c>.</summary>
-internal sealed class FactNumber(Func<IFacts, int?> ask) : NumberNode
+internal sealed class FactNumber(Func<IFacts, int?> evaluate) : NumberNode
 {
-    public override int? Value(in Scope scope) => ask(scope.Facts);
+    public override int? Value(in Scope scope) => evaluate(scope.Facts);
 }
 
 /// <summary>A count for each node, summed over a set of nodes: <c>fence_attempts(bob)</c>.</summary>
-internal sealed class NodeNumber(Func<IFacts, NodeId, int?> ask, NodesNode nodes) : NumberNode
+internal sealed class NodeNumber(Func<IFacts, NodeId, int?> evaluate, NodesNode nodes) : NumberNode
 {
     public override int? Value(in Scope scope)
     {
-        if (nodes.Value(scope) is not { } meant) return null;
+        if (nodes.Value(scope) is not { } nodeSet) return null;
         int? sum = 0;
-        foreach (var node in meant) sum += ask(scope.Facts, node);
+        foreach (var node in nodeSet) sum += evaluate(scope.Facts, node);
         return sum;
     }
 }
@@ -53,19 +53,19 @@ internal sealed class UnionNodes(IReadOnlyList<NodesNode> parts) : NodesNode
 }
 
 /// <summary>A fact whose value is a set of nodes: <c>dc</c>, <c>owner(vip)</c>.</summary>
-internal sealed class FactNodes(Func<IFacts, NodeSet?> ask) : NodesNode
+internal sealed class FactNodes(Func<IFacts, NodeSet?> evaluate) : NodesNode
 {
-    public override NodeSet? Value(in Scope scope) => ask(scope.Facts);
+    public override NodeSet? Value(in Scope scope) => evaluate(scope.Facts);
 }
 
 /// <summary>Maps each node to a set of nodes, and takes the union: <c>members(alice)</c>.</summary>
-internal sealed class MappedNodes(Func<IFacts, NodeId, NodeSet?> ask, NodesNode nodes) : NodesNode
+internal sealed class MappedNodes(Func<IFacts, NodeId, NodeSet?> evaluate, NodesNode nodes) : NodesNode
 {
     public override NodeSet? Value(in Scope scope)
     {
-        if (nodes.Value(scope) is not { } meant) return null;
+        if (nodes.Value(scope) is not { } nodeSet) return null;
         NodeSet? union = NodeSet.Empty;
-        foreach (var node in meant) union |= ask(scope.Facts, node);
+        foreach (var node in nodeSet) union |= evaluate(scope.Facts, node);
         return union;
     }
 }

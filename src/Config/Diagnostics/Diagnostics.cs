@@ -10,7 +10,7 @@ internal sealed class Diagnostics(SourceText source)
     public const int MaxReported = 20;
 
     /// <summary>The maximum number of diagnostics to store. Further errors are only counted.</summary>
-    private const int MaxKept = 1000;
+    private const int MaxStored = 1000;
 
     private readonly List<Diagnostic> _all = [];
 
@@ -36,7 +36,7 @@ internal sealed class Diagnostics(SourceText source)
     /// Suggests the id that was probably meant. Skips the search once diagnostics are no longer kept, because there may
     /// be thousands of ids.
     /// </summary>
-    public string Suggest(string id, IEnumerable<string> ids) => _all.Count < MaxKept ? Suggestion.For(id, ids) : "";
+    public string Suggest(string id, IEnumerable<string> ids) => _all.Count < MaxStored ? Suggestion.For(id, ids) : "";
 
     /// <summary>
     /// Returns the diagnostics in file order. Warnings are included only if there is no error, because many warnings
@@ -55,17 +55,18 @@ internal sealed class Diagnostics(SourceText source)
     private void Add(Place place, Severity severity, string code, string message)
     {
         if (severity == Severity.Error) ErrorCount++;
-        if (_all.Count >= MaxKept) return;
+        if (_all.Count >= MaxStored) return;
         var line = source.Line(place.Line);
         var length = Math.Clamp(place.Length, 1, Math.Max(1, line.Length - place.Column + 1));
         _all.Add(new Diagnostic(
-            source.FileName, place.Line, place.Column, length, severity, code, Printable(message), Printable(line)));
+            source.FileName, place.Line, place.Column, length, severity, code, ReplaceControlCharacters(message),
+            ReplaceControlCharacters(line)));
     }
 
     /// <summary>
     /// Replaces control characters with spaces, so that a file's content cannot send commands to a terminal.
     /// </summary>
-    private static string Printable(string text) =>
+    private static string ReplaceControlCharacters(string text) =>
         string.Create(text.Length, text, static (span, from) =>
         {
             for (var i = 0; i < span.Length; i++) span[i] = char.IsControl(from[i]) ? ' ' : from[i];

@@ -11,15 +11,16 @@ public static class AddedConstraints
     public static ReadResult<ClusterConfiguration> Read(ClusterConfiguration cluster, IEnumerable<string[]> sentences)
     {
         var constraints = new MappingBuilder().Mapping;
-        string? wrong = null;
+        string? firstError = null;
         // After the first error, the remaining constraints are skipped.
-        foreach (var words in sentences.SelectMany(ByNode)) wrong ??= ConstraintTree.Add(ref constraints, words)?.Text;
+        foreach (var words in sentences.SelectMany(ExpandPerNode))
+            firstError ??= ConstraintTree.Add(ref constraints, words)?.Text;
 
         // Write the constraints as YAML and read them back, so that they are validated like those of a cluster file.
-        var yaml = wrong is null ? YamlWriter.Write(constraints) : "{}";
+        var yaml = firstError is null ? YamlWriter.Write(constraints) : "{}";
         return FileReader.Read(yaml, "--constraint", (root, values) =>
         {
-            if (wrong is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, wrong);
+            if (firstError is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, firstError);
             NodeEntry[] nodes =
             [
                 .. cluster.Names.Select(name => new NodeEntry(name, root.Place, Votes: 1, Port: 0, ClockModel.Right)
@@ -27,14 +28,14 @@ public static class AddedConstraints
                     Id = cluster.FindNode(name) ?? default(NodeId),
                 }),
             ];
-            var read = new ConstraintsReader(
+            var reader = new ConstraintsReader(
                 values, new GroupIndex(cluster.Groups), new ResourceSets(values),
-                new NodeNames(nodes, values.Diagnostics), admitted: []);
-            read.Read((root as YamlMapping)?.Find("constraints"));
+                new NodeNames(nodes, values.Diagnostics), implicitLocations: []);
+            reader.Read((root as YamlMapping)?.Find("constraints"));
             return cluster with
             {
-                Locations = read.Locations, Colocations = read.Colocations,
-                Orders = read.Orders, Tickets = read.Tickets,
+                Locations = reader.Locations, Colocations = reader.Colocations,
+                Orders = reader.Orders, Tickets = reader.Tickets,
             };
         });
     }
@@ -43,12 +44,14 @@ public static class AddedConstraints
     /// Expands <c>location vip prefers alice=100 bob</c> into one constraint for each node, such as <c>location vip on
     /// alice score=100</c>. With <c>avoids</c> the scores are negated. Any other constraint is returned unchanged.
     /// </summary>
-    private static IEnumerable<string[]> ByNode(string[] words)
+    private static IEnumerable<string[]> ExpandPerNode(string[] words)
     {
         if (words is not ["location", var id, "prefers" or "avoids", _, ..]) return [words];
-        return from parts in words.Skip(3).Select(each => each.Split('=', 2))
-               let given = parts.ElementAtOrDefault(1) ?? "INFINITY"
-               let score = words[2] == "avoids" && Score.Parse(given) is { } number ? ScoreText.Write(-number) : given
-               select new[] { "location", id, "on", parts[0], $"score={score}" };
+        return from nodeAndScore in words.Skip(3).Select(each => each.Split('=', 2))
+               let writtenScore = nodeAndScore.ElementAtOrDefault(1) ?? "INFINITY"
+               let score = words[2] == "avoids" && Score.Parse(writtenScore) is { } number
+                   ? ScoreText.Write(-number)
+                   : writtenScore
+               select new[] { "location", id, "on", nodeAndScore[0], $"score={score}" };
     }
 }

@@ -11,49 +11,49 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
         + "'constraint remove CONSTRAINT' or 'resource update ID SETTING'; 'reconfigure' deletes and creates resources";
 
     /// <summary>The edits that <see cref="Check"/> has found to be valid in sequence.</summary>
-    private readonly List<string> _checked = [];
+    private readonly List<string> _validEdits = [];
 
     /// <summary>
     /// Checks that an edit is valid after the edits checked before, or else by itself. Returns the error, or null.
     /// </summary>
     public string? Check(string command)
     {
-        var afterEarlierEdits = Apply([.. _checked, command], out var why);
-        if (afterEarlierEdits is null) Apply([command], out why);
-        else _checked.Add(command);
-        return why;
+        var afterEarlierEdits = Apply([.. _validEdits, command], out var error);
+        if (afterEarlierEdits is null) Apply([command], out error);
+        else _validEdits.Add(command);
+        return error;
     }
 
     /// <summary>
-    /// Returns the edited cluster, or null with the reason in <paramref name="why"/>. Nodes, resources and devices
+    /// Returns the edited cluster, or null with the reason in <paramref name="error"/>. Nodes, resources and devices
     /// keep their indexes.
     /// </summary>
     /// <param name="commands">The edits, each written as the arguments of <c>ocf</c>.</param>
-    public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? why)
+    public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? error)
     {
         // Plugins and components are not read again. They are copied from the original cluster at the end.
         var edited = file.Put("plugins", null).Put("components", null);
         foreach (var command in commands)
         {
-            if (Parse(command) is { } edit) why = edit.Change(ref edited)?.Text;
-            else why = Usage;
-            if (why is not null) return null;
+            if (Parse(command) is { } edit) error = edit.Change(ref edited)?.Text;
+            else error = Usage;
+            if (error is not null) return null;
         }
 
-        var read = FileReader.Read(YamlWriter.Write(edited), fileName: "", (root, values) =>
+        var result = FileReader.Read(YamlWriter.Write(edited), fileName: "", (root, values) =>
         {
             if (values.Mapping(root, "the cluster") is not { } mapping) return null;
-            var reader = new ClusterReader(values, added: []);
+            var reader = new ClusterReader(values, extraComponents: []);
             return reader.Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration;
         });
-        if (read.Value is not { } next)
+        if (result.Value is not { } next)
         {
-            why = read.Diagnostics.First(each => each.Severity == Severity.Error).Message;
+            error = result.Diagnostics.First(each => each.Severity == Severity.Error).Message;
             return null;
         }
 
-        why = Objection(cluster, next);
-        return why is null ? next with { Plugins = cluster.Plugins, Components = cluster.Components } : null;
+        error = FindForbiddenChange(cluster, next);
+        return error is null ? next with { Plugins = cluster.Plugins, Components = cluster.Components } : null;
     }
 
     /// <summary>Parses a command. Returns null if it is unknown or lacks its arguments.</summary>
@@ -70,11 +70,11 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     /// Returns why a change is not allowed in a scenario, or null. The checkers could not follow such a change while
     /// some nodes have applied it and others have not.
     /// </summary>
-    private static string? Objection(ClusterConfiguration now, ClusterConfiguration next)
+    private static string? FindForbiddenChange(ClusterConfiguration current, ClusterConfiguration next)
     {
-        if (!now.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
+        if (!current.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
             return "clone options, and the parameters of a globally unique clone, cannot change within a scenario";
-        return now.Groups.Select(ManagementStateOf).SequenceEqual(next.Groups.Select(ManagementStateOf))
+        return current.Groups.Select(ManagementStateOf).SequenceEqual(next.Groups.Select(ManagementStateOf))
             ? null
             : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
     }

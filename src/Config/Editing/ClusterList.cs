@@ -17,12 +17,12 @@ public static class ClusterList
     /// <summary>Returns every cluster property of the schema, with its value in the file or else its default.</summary>
     public static IReadOnlyList<PropertyValue> PropertiesOf(string text)
     {
-        var given = Read(text)?.Find("properties") as YamlMapping;
+        var writtenProperties = Read(text)?.Find("properties") as YamlMapping;
         using var schema = JsonDocument.Parse(EmbeddedFile.Schema);
         var properties = new List<PropertyValue>();
-        foreach (var property in PropertiesIn(schema.RootElement).EnumerateObject())
+        foreach (var property in FindPropertyDefinitions(schema.RootElement).EnumerateObject())
         {
-            var writtenValue = FormatValue(given?.Find(property.Name));
+            var writtenValue = FormatValue(writtenProperties?.Find(property.Name));
             var value = writtenValue ?? $"{property.Value.GetProperty("default")}".ToLowerInvariant();
             var description = property.Value.GetProperty("description").GetString() ?? "";
             properties.Add(new PropertyValue(property.Name, value, IsSet: writtenValue is not null, description));
@@ -33,12 +33,12 @@ public static class ClusterList
         static string? FormatValue(YamlNode? node) => node switch
         {
             YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
-            YamlMapping pairs => string.Join(' ', pairs.Entries.Select(pair => Describe(pair.Key.Value, pairs))),
+            YamlMapping pairs => string.Join(' ', pairs.Entries.Select(pair => FormatPair(pair.Key.Value, pairs))),
             YamlScalar scalar => scalar.Value,
             _ => null,
         };
 
-        static string Describe(string name, YamlMapping pairs)
+        static string FormatPair(string name, YamlMapping pairs)
         {
             var text = pairs.TextOf(name) ?? "";
             return $"{name}={(Secrets.IsSecret(name, text) ? Secrets.Masked : text)}";
@@ -59,30 +59,31 @@ public static class ClusterList
     /// <summary>Passes every value that may be a secret through <paramref name="replace"/>, to mask it.</summary>
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
-        return InMapping(Settings(file), isParameter: false);
+        return ReplaceInMapping(WithoutExtensionKeys(file), isParameter: false);
 
         // Drop the extension keys: whether an anchored value is a secret shows only where it is used.
-        static YamlMapping Settings(YamlMapping root) =>
+        static YamlMapping WithoutExtensionKeys(YamlMapping root) =>
             root with { Entries = [.. root.Entries.Where(each => !ClusterFileReader.IsExtension(each.Key.Value))] };
 
-        YamlMapping InMapping(YamlMapping mapping, bool isParameter) => mapping with
+        YamlMapping ReplaceInMapping(YamlMapping mapping, bool isParameter) => mapping with
         {
             Entries =
             [
                 .. from each in mapping.Entries
                    let key = each.Key.Value
                    // A file with errors may have a password anywhere. The key 'token' is a timeout, and no secret.
-                   let isMisplaced = Resources.ParameterName.IsPassword(key) && key != "token"
-                   let mayBeSecret = isParameter || isMisplaced
+                   let isMisplacedPassword = Resources.ParameterName.IsPassword(key) && key != "token"
+                   let mayBeSecret = isParameter || isMisplacedPassword
                        || key is "params" or "exec" or "recipients" or EnvironmentText.Key
-                   select each with { Value = In(each.Value, key, mayBeSecret) },
+                   select each with { Value = ReplaceInNode(each.Value, key, mayBeSecret) },
             ],
         };
 
-        YamlNode In(YamlNode node, string name, bool isParameter) => node switch
+        YamlNode ReplaceInNode(YamlNode node, string name, bool isParameter) => node switch
         {
-            YamlMapping mapping => InMapping(mapping, isParameter),
-            YamlSequence list => list with { Items = [.. list.Items.Select(each => In(each, name, isParameter))] },
+            YamlMapping mapping => ReplaceInMapping(mapping, isParameter),
+            YamlSequence list =>
+                list with { Items = [.. list.Items.Select(each => ReplaceInNode(each, name, isParameter))] },
             YamlScalar scalar when isParameter => scalar with { Value = replace(name, scalar.Value) },
             _ => node,
         };
@@ -92,7 +93,7 @@ public static class ClusterList
     /// Finds the definitions of the cluster properties in the JSON schema. The middle <c>properties</c> is the key of
     /// the cluster file, and the other two are the keyword of JSON Schema.
     /// </summary>
-    private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
+    private static JsonElement FindPropertyDefinitions(JsonElement schema) => schema.GetProperty("definitions")
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 
     /// <summary>Parses YAML and ignores its errors. Returns null if the text is not a mapping.</summary>

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 public sealed record AddConstraint(IReadOnlyList<string> Words) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file) =>
-        ConstraintTree.Add(ref file, ResourceTree.WithPlainIds(file, Words));
+        ConstraintTree.Add(ref file, ResourceTree.ResolveCloneNames(file, Words));
 }
 
 /// <summary>Removes a constraint from a cluster file.</summary>
@@ -13,7 +13,7 @@ public sealed record AddConstraint(IReadOnlyList<string> Words) : FileEdit
 public sealed record RemoveConstraint(IReadOnlyList<string> Words) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file) =>
-        ConstraintTree.Remove(ref file, ResourceTree.WithPlainIds(file, Words));
+        ConstraintTree.Remove(ref file, ResourceTree.ResolveCloneNames(file, Words));
 }
 
 /// <summary>Sets properties of the cluster. An empty value resets a property to its default.</summary>

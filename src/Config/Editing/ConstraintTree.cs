@@ -19,16 +19,16 @@ internal static class ConstraintTree
         foreach (var resource in file.ItemsOf("resources").OfType<YamlMapping>())
             foreach (var verb in (string[])[Prefers, Avoids])
                 if (resource.Find(KeyOf(verb)) is YamlMapping { Entries.Count: > 0 } scores)
-                    yield return $"location {resource.TextOf("id")} {verb} {Options(scores.Entries)}";
+                    yield return $"location {resource.TextOf("id")} {verb} {FormatOptions(scores.Entries)}";
         foreach (var constraint in file.ItemsOf(Constraints).OfType<YamlMapping>())
-            yield return $"{Name(constraint)} {Options(constraint.Entries.Where(each => !IsKind(each)))}".TrimEnd();
+            yield return $"{FormatName(constraint)} {FormatOptions(constraint.Entries.Where(each => !IsKindEntry(each)))}".TrimEnd();
     }
 
     /// <summary>Lists the entries under <c>constraints</c> that name one of these ids.</summary>
-    public static IEnumerable<string> About(YamlMapping file, string[] ids)
+    public static IEnumerable<string> DescribeInvolving(YamlMapping file, string[] ids)
     {
         var matching = file.ItemsOf(Constraints).OfType<YamlMapping>()
-            .Where(each => SubjectsOf(each).Any(subject => NamesAny(subject, ids)));
+            .Where(each => ParseSubjects(each).Any(subject => NamesAny(subject, ids)));
         // Without the resources, Describe does not list the nodes that they prefer or avoid.
         return Describe(file.Put("resources", null).PutItems(Constraints, [.. matching]));
     }
@@ -37,13 +37,13 @@ internal static class ConstraintTree
     public static EditFault? Add(ref YamlMapping file, IReadOnlyList<string> words)
     {
         if (words is ["location", var id, Prefers or Avoids, ..])
-            return Score(ref file, id, words[2], [.. words.Skip(3)]);
+            return SetNodeScores(ref file, id, words[2], [.. words.Skip(3)]);
         // The words are the kind, the sentence, and at the end any number of NAME=VALUE options.
         var options = words.Reverse().TakeWhile(each => each.Contains('=')).Reverse().ToArray();
         var sentence = string.Join(' ', words.Skip(1).SkipLast(options.Length));
         if (words.Count < 2 || !Kinds.Contains(words[0]))
             return EditFault.Misread($"a constraint begins with one of the words {string.Join(", ", Kinds)}");
-        if (file.ItemsOf(Constraints).OfType<YamlMapping>().Any(each => Name(each) == $"{words[0]} {sentence}"))
+        if (file.ItemsOf(Constraints).OfType<YamlMapping>().Any(each => FormatName(each) == $"{words[0]} {sentence}"))
             return new EditFault(EditFaultKind.Exists, $"there is a constraint '{words[0]} {sentence}' already");
         var constraint = new MappingBuilder().Add(words[0], sentence).Mapping;
         foreach (var option in options)
@@ -59,57 +59,59 @@ internal static class ConstraintTree
         if (words is ["location", var id, Prefers or Avoids, ..])
         {
             var emptyScores = words.Skip(3).Select(each => $"{each.Split('=')[0]}=");
-            return Score(ref file, id, words[2], [.. emptyScores]);
+            return SetNodeScores(ref file, id, words[2], [.. emptyScores]);
         }
 
         var name = string.Join(' ', words.Where(each => !each.Contains('=')));
         var items = file.ItemsOf(Constraints);
-        YamlNode[] left = [.. items.Where(each => each is not YamlMapping constraint || Name(constraint) != name)];
-        if (left.Length == items.Count)
+        YamlNode[] remaining =
+            [.. items.Where(each => each is not YamlMapping constraint || FormatName(constraint) != name)];
+        if (remaining.Length == items.Count)
             return new EditFault(
                 EditFaultKind.Unknown,
                 $"there is no constraint '{name}'; 'ocf constraint list' shows those that there are");
-        file = file.PutItems(Constraints, left);
+        file = file.PutItems(Constraints, remaining);
         return null;
     }
 
     /// <summary>Removes the constraints on deleted resources. An order keeps its remaining resources.</summary>
-    public static YamlMapping Without(YamlMapping file, string[] gone)
+    public static YamlMapping WithoutResources(YamlMapping file, string[] deletedIds)
     {
-        var left = new List<YamlNode>();
+        var remaining = new List<YamlNode>();
         foreach (var item in file.ItemsOf(Constraints))
         {
             if (item is not YamlMapping constraint) continue;
-            var subjects = SubjectsOf(constraint);
-            if (!subjects.Any(each => NamesAny(each, gone)))
+            var subjects = ParseSubjects(constraint);
+            if (!subjects.Any(each => NamesAny(each, deletedIds)))
             {
-                left.Add(item);
+                remaining.Add(item);
             }
-            else if (subjects is [[_, "or", ..] any, var then] && !gone.Contains(then[^1]))
+            else if (subjects is [[_, "or", ..] alternatives, var then] && !deletedIds.Contains(then[^1]))
             {
                 // "a or b then c" keeps the alternatives that remain.
-                var rest = string.Join(" or ", any.Except(["or", "start", .. gone]));
-                if (rest == "") continue;
-                left.Add(constraint.Put("order", MappingBuilder.Word($"{rest} then {string.Join(' ', then)}")));
+                var remainingAlternatives = string.Join(" or ", alternatives.Except(["or", "start", .. deletedIds]));
+                if (remainingAlternatives == "") continue;
+                remaining.Add(constraint.Put(
+                    "order", MappingBuilder.Word($"{remainingAlternatives} then {string.Join(' ', then)}")));
             }
             else
             {
                 // "a then b then c" stays as a shorter chain if at least two resources remain.
-                var others = subjects.Where(each => !gone.Contains(each[^1])).ToList();
+                var others = subjects.Where(each => !deletedIds.Contains(each[^1])).ToList();
                 if (others.Count < 2) continue;
                 var chain = string.Join(" then ", others.Select(each => string.Join(' ', each)));
-                left.Add(constraint.Put("order", MappingBuilder.Word(chain)));
+                remaining.Add(constraint.Put("order", MappingBuilder.Word(chain)));
             }
         }
 
-        return left.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, left);
+        return remaining.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, remaining);
     }
 
     /// <summary>
     /// Renames resources in all constraints. A node, ticket or attribute of the same name is left alone.
     /// </summary>
     /// <param name="ids">Maps each old id to the new one.</param>
-    public static YamlMapping Renamed(YamlMapping file, Dictionary<string, string> ids)
+    public static YamlMapping WithRenamedResources(YamlMapping file, Dictionary<string, string> ids)
     {
         YamlNode[] items =
             [.. file.ItemsOf(Constraints).Select(item => item is YamlMapping each ? Rename(each) : item)];
@@ -117,7 +119,7 @@ internal static class ConstraintTree
 
         YamlMapping Rename(YamlMapping constraint)
         {
-            var words = Name(constraint).Split(' ');
+            var words = FormatName(constraint).Split(' ');
             for (var i = 1; i < words.Length && !EndsSubjects(words[i]); i++)
             {
                 // An id is the last word before a keyword or the end. An earlier word is a role or an action.
@@ -126,7 +128,7 @@ internal static class ConstraintTree
                 if (isResourceId) words[i] = ids.GetValueOrDefault(words[i], words[i]);
             }
 
-            return string.Join(' ', words) == Name(constraint)
+            return string.Join(' ', words) == FormatName(constraint)
                 ? constraint
                 : constraint.Put(words[0], MappingBuilder.Word(string.Join(' ', words[1..])));
         }
@@ -143,10 +145,10 @@ internal static class ConstraintTree
     /// Splits a constraint into its subjects. A subject is the words that name one resource, such as
     /// <c>promoted db</c>: an optional role or action, and then the id.
     /// </summary>
-    private static List<string[]> SubjectsOf(YamlMapping constraint)
+    private static List<string[]> ParseSubjects(YamlMapping constraint)
     {
         var subjects = new List<List<string>> { new() };
-        foreach (var word in Name(constraint).Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1))
+        foreach (var word in FormatName(constraint).Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1))
         {
             if (EndsSubjects(word)) break;
             if (word is "with" or "then") subjects.Add([]);
@@ -160,27 +162,27 @@ internal static class ConstraintTree
     /// <param name="nodes">
     /// Entries such as <c>alice=100</c>. A name alone means INFINITY, and an empty score removes the entry.
     /// </param>
-    private static EditFault? Score(ref YamlMapping file, string id, string verb, string[] nodes)
+    private static EditFault? SetNodeScores(ref YamlMapping file, string id, string verb, string[] nodes)
     {
         if (nodes.Length == 0) return EditFault.Misread($"name a node, such as 'location {id} {verb} alice=100'");
         var key = KeyOf(verb);
-        var missing = "";
+        var missingNode = "";
         var changed = ResourceTree.Replace(file, id, resource =>
         {
             foreach (var node in nodes)
             {
                 var name = node.Split('=')[0];
                 var score = name == node ? "INFINITY" : node[(name.Length + 1)..];
-                var known = (resource.Find(key) as YamlMapping)?.KeyOfNode(name);
-                if (score == "" && known is null) missing = name;
-                resource = resource.Put(key, known ?? name, score);
+                var existingKey = (resource.Find(key) as YamlMapping)?.KeyOfNode(name);
+                if (score == "" && existingKey is null) missingNode = name;
+                resource = resource.Put(key, existingKey ?? name, score);
             }
 
             return resource;
         });
-        if (changed is null) return ResourceTree.Unknown(file, id);
-        if (missing != "")
-            return new EditFault(EditFaultKind.Unknown, $"there is no constraint 'location {id} {verb} {missing}'");
+        if (changed is null) return ResourceTree.CreateUnknownResourceFault(file, id);
+        if (missingNode != "")
+            return new EditFault(EditFaultKind.Unknown, $"there is no constraint 'location {id} {verb} {missingNode}'");
         file = changed;
         return null;
     }
@@ -188,16 +190,16 @@ internal static class ConstraintTree
     /// <summary>Maps the verb <c>prefers</c> or <c>avoids</c> to the key <c>prefer</c> or <c>avoid</c>.</summary>
     private static string KeyOf(string verb) => verb[..^1];
 
-    private static bool IsKind(YamlEntry entry) => Kinds.Contains(entry.Key.Value);
+    private static bool IsKindEntry(YamlEntry entry) => Kinds.Contains(entry.Key.Value);
 
     /// <summary>
     /// Returns the text that identifies a constraint: its kind and sentence, without options and with single spaces.
     /// </summary>
-    public static string Name(YamlMapping constraint) =>
-        constraint.Entries.FirstOrDefault(IsKind) is { Key: var kind, Value: YamlScalar text }
+    public static string FormatName(YamlMapping constraint) =>
+        constraint.Entries.FirstOrDefault(IsKindEntry) is { Key: var kind, Value: YamlScalar text }
             ? $"{kind.Value} {string.Join(' ', text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries))}"
             : "";
 
-    private static string Options(IEnumerable<YamlEntry> entries) =>
+    private static string FormatOptions(IEnumerable<YamlEntry> entries) =>
         string.Join(' ', entries.Select(each => $"{each.Key.Value}={(each.Value as YamlScalar)?.Value}"));
 }

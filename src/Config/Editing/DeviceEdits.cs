@@ -25,12 +25,12 @@ internal sealed record AddDevice(string Id, string Agent, IReadOnlyList<string> 
 /// </param>
 internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : FileEdit
 {
-    private static readonly string[] Keys =
+    private static readonly string[] DeviceKeys =
         ["targets", "timeout", "delay", "target-delay", "delay-max", "action", "cuts", "resources"];
 
     internal override EditFault? Change(ref YamlMapping file)
     {
-        if (DeviceTree.Find(file, Id) is not { } previous) return DeviceTree.Unknown(file, Id);
+        if (DeviceTree.Find(file, Id) is not { } previous) return DeviceTree.CreateUnknownDeviceFault(file, Id);
         var device = previous;
         var isMeta = false;
         var delay = default(string);
@@ -45,24 +45,24 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
             if (word == "op") return EditFault.Misread("the nodes monitor a device by themselves; omit 'op ...'");
             if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread($"'{word}' is no setting; write NAME=VALUE");
-            var key = isMeta ? name : KeyOf(name);
+            var key = isMeta ? name : ToDeviceKey(name);
             // The delay is applied after the loop, because it depends on the final targets.
             if (name == "pcmk_delay_base") delay = value;
             else if (key is null) device = device.Put("params", name, value);
-            else if (Keys.Contains(key)) device = device.Put(key, ValueOf(key, value));
-            else return EditFault.Misread($"a device has no '{key}'.{Suggestion.Hint(key, Keys, "settings")}");
+            else if (DeviceKeys.Contains(key)) device = device.Put(key, ParseValue(key, value));
+            else return EditFault.Misread($"a device has no '{key}'.{Suggestion.Hint(key, DeviceKeys, "settings")}");
         }
 
         var nodes = DeviceTree.NodesOf(file);
         device = MappedTargets.AfterUpdate(previous, device, nodes);
-        var wrong = delay is null ? null : PutDelay(ref device, delay, nodes);
-        if (wrong is not null) return EditFault.Misread(wrong);
+        var delayError = delay is null ? null : PutDelay(ref device, delay, nodes);
+        if (delayError is not null) return EditFault.Misread(delayError);
         file = DeviceTree.Replace(file, previous, [device]);
         return null;
     }
 
     /// <summary>Maps a name of <c>pcs</c> to the device's key. Returns null for a parameter of the agent.</summary>
-    private static string? KeyOf(string name) => name switch
+    private static string? ToDeviceKey(string name) => name switch
     {
         "pcmk_host_list" or "targets" => "targets",
         "pcmk_off_timeout" or "pcmk_reboot_timeout" => "timeout",
@@ -71,17 +71,17 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         _ => null,
     };
 
-    private static YamlNode? ValueOf(string key, string value) => key switch
+    private static YamlNode? ParseValue(string key, string value) => key switch
     {
         _ when value == "" => null,
         "targets" or "resources" when value != "all" =>
             MappingBuilder.Words(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
-        "delay" or "target-delay" => Delays(HostMap.Read(value)),
+        "delay" or "target-delay" => BuildDelayMapping(HostMap.Read(value)),
         "timeout" or "delay-max" => MappingBuilder.Word(ResourceWords.WithUnit(value)),
         _ => MappingBuilder.Word(value),
     };
 
-    private static YamlMapping Delays(IEnumerable<(string Node, string Time)> delays)
+    private static YamlMapping BuildDelayMapping(IEnumerable<(string Node, string Time)> delays)
     {
         var builder = new MappingBuilder();
         foreach (var (node, time) in delays) builder.Add(node, ResourceWords.WithUnit(time));
@@ -111,7 +111,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
             var target = NodeName.AsIn(nodes, name);
             if (nodes.Contains(target))
             {
-                device = device.Put("delay", null).Put("target-delay", Delays([(target, time)]));
+                device = device.Put("delay", null).Put("target-delay", BuildDelayMapping([(target, time)]));
                 return null;
             }
         }
@@ -127,17 +127,18 @@ internal sealed record DeleteDevice(string Id) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        if (DeviceTree.Find(file, Id) is not { } device) return DeviceTree.Unknown(file, Id);
+        if (DeviceTree.Find(file, Id) is not { } device) return DeviceTree.CreateUnknownDeviceFault(file, Id);
         // Do not just drop it from its level: a level that cuts only one of two power supplies would confirm the
         // fencing of a node that still runs.
-        if (file.Find("fencing-topology") is YamlMapping levels && levels.Entries.Any(each => IsIn(each.Value)))
+        if (file.Find("fencing-topology") is YamlMapping levels
+            && levels.Entries.Any(each => MentionsDevice(each.Value)))
             return EditFault.Misread($"'fencing-topology' uses '{Id}'; change both with 'ocf config apply'");
-        file = DeviceTree.Replace(file, device, by: []);
+        file = DeviceTree.Replace(file, device, replacements: []);
         return null;
     }
 
-    private bool IsIn(YamlNode node) =>
-        node is YamlSequence list ? list.Items.Any(IsIn) : (node as YamlScalar)?.Value == Id;
+    private bool MentionsDevice(YamlNode node) =>
+        node is YamlSequence list ? list.Items.Any(MentionsDevice) : (node as YamlScalar)?.Value == Id;
 }
 
 /// <summary>Finds and replaces fence devices in the YAML tree of a cluster file.</summary>
@@ -154,17 +155,18 @@ internal static class DeviceTree
     public static IReadOnlyList<(string Node, string Plug)> HostMapOf(YamlMapping device) =>
         HostMap.Read((device.Find("params") as YamlMapping)?.TextOf(HostMap.Parameter) ?? "");
 
-    public static string[] TargetsOf(YamlMapping device) => device.Find("targets") is YamlScalar only
-        ? [only.Value]
+    public static string[] TargetsOf(YamlMapping device) => device.Find("targets") is YamlScalar singleTarget
+        ? [singleTarget.Value]
         : [.. device.ItemsOf("targets").OfType<YamlScalar>().Select(each => each.Value)];
 
-    public static EditFault Unknown(YamlMapping file, string id)
+    public static EditFault CreateUnknownDeviceFault(YamlMapping file, string id)
     {
         var known = file.ItemsOf(Key).OfType<YamlMapping>().Select(each => each.TextOf("id"));
         return new(EditFaultKind.Unknown, $"there is no fence device '{id}'.{Suggestion.Hint(id, known, "devices")}");
     }
 
     /// <summary>Returns the file with a device replaced by others. An empty array removes the device.</summary>
-    public static YamlMapping Replace(YamlMapping file, YamlMapping device, YamlNode[] by) =>
-        file.PutItems(Key, [.. file.ItemsOf(Key).SelectMany(each => ReferenceEquals(each, device) ? by : [each])]);
+    public static YamlMapping Replace(YamlMapping file, YamlMapping device, YamlNode[] replacements) =>
+        file.PutItems(
+            Key, [.. file.ItemsOf(Key).SelectMany(each => ReferenceEquals(each, device) ? replacements : [each])]);
 }

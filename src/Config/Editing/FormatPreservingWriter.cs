@@ -7,20 +7,20 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class FormatPreservingWriter
 {
-    private readonly string[] _lines;
-    private readonly List<string> _written = [];
+    private readonly string[] _originalLines;
+    private readonly List<string> _outputLines = [];
 
-    private FormatPreservingWriter(string text) => _lines = text.Split('\n');
+    private FormatPreservingWriter(string text) => _originalLines = text.Split('\n');
 
     /// <param name="file">The tree that was parsed from the text.</param>
     /// <param name="changed">The edited tree, which consists of parts of <paramref name="file"/> and new parts.</param>
     public static string Write(string text, YamlMapping file, YamlMapping changed)
     {
-        var kept = new FormatPreservingWriter(text);
+        var writer = new FormatPreservingWriter(text);
         var folded = AliasFolding.Fold(file);
         if (file.IsFlow || !IsInOrder(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
-        kept.WriteParts(folded, AliasFolding.Fold(changed), start: 0, kept._lines.Length);
-        var written = string.Join('\n', kept._written);
+        writer.WriteParts(folded, AliasFolding.Fold(changed), start: 0, writer._originalLines.Length);
+        var written = string.Join('\n', writer._outputLines);
         var source = new SourceText(fileName: "", written);
         var diagnostics = new Diagnostics(source);
         // Some layouts cannot be edited line by line. Then rewrite the whole file: content matters more than format.
@@ -37,25 +37,26 @@ internal sealed class FormatPreservingWriter
     {
         var parts = PartsOf(old);
         var dash = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
-        int[] starts = [.. parts.Select(StartOf)];
-        var last = end;
+        int[] starts = [.. parts.Select(FindFirstLine)];
+        var endOfParts = end;
         // Comments after the last part belong to no part, and stay below anything that is added.
-        while (IsComment(last - 1) || _lines[last - 1].Trim() == "") last--;
+        while (IsComment(endOfParts - 1) || _originalLines[endOfParts - 1].Trim() == "") endOfParts--;
         if (dash != "") starts[0] = parts[0].Place.Line - 1;
-        Copy(start, starts[0]);
-        var begin = _written.Count;
+        CopyLines(start, starts[0]);
+        var outputStart = _outputLines.Count;
         foreach (var part in PartsOf(changed))
         {
-            var index = parts.FindIndex(each => each.Place == part.Place);
-            var next = index + 1 < starts.Length ? starts[index + 1] : last;
-            if (index < 0) WriteNew(old, part, IndentOf(starts[0], old));
-            else WritePart(old, parts[index], part, starts[index], next);
+            var oldIndex = parts.FindIndex(each => each.Place == part.Place);
+            var partEnd = oldIndex + 1 < starts.Length ? starts[oldIndex + 1] : endOfParts;
+            if (oldIndex < 0) WriteNew(old, part, GetPartIndent(starts[0], old));
+            else WritePart(old, parts[oldIndex], part, starts[oldIndex], partEnd);
         }
 
         // Put the removed dash back, on the first line that is neither blank nor a comment.
-        var firstContentLine = _written.FindIndex(begin, line => line.TrimStart() is [not '#', ..]);
-        if (firstContentLine >= 0) _written[firstContentLine] = dash + _written[firstContentLine][dash.Length..];
-        Copy(last, end);
+        var firstContentLine = _outputLines.FindIndex(outputStart, line => line.TrimStart() is [not '#', ..]);
+        if (firstContentLine >= 0)
+            _outputLines[firstContentLine] = dash + _outputLines[firstContentLine][dash.Length..];
+        CopyLines(endOfParts, end);
     }
 
     /// <summary>
@@ -64,10 +65,10 @@ internal sealed class FormatPreservingWriter
     /// </summary>
     private string RemoveDash(Place key)
     {
-        var line = _lines[key.Line - 1];
+        var line = _originalLines[key.Line - 1];
         var before = line[..Math.Min(line.Length, key.Column - 1)];
         if (before.Trim() != "-") return "";
-        _lines[key.Line - 1] = before.Replace('-', ' ') + line[before.Length..];
+        _originalLines[key.Line - 1] = before.Replace('-', ' ') + line[before.Length..];
         return before;
     }
 
@@ -76,7 +77,7 @@ internal sealed class FormatPreservingWriter
     {
         if (old.Value.ContentEquals(part.Value))
         {
-            Copy(start, end);
+            CopyLines(start, end);
             return;
         }
 
@@ -98,23 +99,23 @@ internal sealed class FormatPreservingWriter
         }
 
         var first = old.Place.Line - 1;
-        Copy(start, first); // Keep the comments above the part.
-        WriteNew(container, part, IndentOf(first, container));
+        CopyLines(start, first); // Keep the comments above the part.
+        WriteNew(container, part, GetPartIndent(first, container));
     }
 
     private void WriteNew(YamlNode container, Part part, int indent)
     {
-        YamlNode alone = container is YamlMapping
+        YamlNode wrapper = container is YamlMapping
             ? new YamlMapping(Place: default, [new YamlEntry(part.Key ?? MappingBuilder.Word(""), part.Value)])
             : new YamlSequence(Place: default, [part.Value]);
         // Write the part below a dummy key. Then drop that key's line, and the two spaces by which it indents the part.
-        const string outer = "x";
-        var text = YamlWriter.Write(new MappingBuilder().Add(outer, alone).Mapping);
+        const string dummyKey = "x";
+        var text = YamlWriter.Write(new MappingBuilder().Add(dummyKey, wrapper).Mapping);
         foreach (var line in text.TrimEnd('\n').Split('\n').Skip(1))
-            _written.Add(new string(' ', indent) + line[2..]);
+            _outputLines.Add(new string(' ', indent) + line[2..]);
     }
 
-    private void Copy(int start, int end) => _written.AddRange(_lines[start..end]);
+    private void CopyLines(int start, int end) => _outputLines.AddRange(_originalLines[start..end]);
 
     private static List<Part> PartsOf(YamlNode node) => node switch
     {
@@ -124,24 +125,24 @@ internal sealed class FormatPreservingWriter
     };
 
     /// <summary>Returns the first line of a part, including the comments directly above it.</summary>
-    private int StartOf(Part part)
+    private int FindFirstLine(Part part)
     {
         var line = part.Place.Line - 1;
-        var indent = Indent(line);
-        while (line > 0 && IsComment(line - 1) && Indent(line - 1) == indent) line--;
+        var indent = GetLineIndent(line);
+        while (line > 0 && IsComment(line - 1) && GetLineIndent(line - 1) == indent) line--;
         return line;
     }
 
     /// <summary>Returns the indentation for a new part of a container, given a line where a part starts.</summary>
-    private int IndentOf(int line, YamlNode container)
+    private int GetPartIndent(int line, YamlNode container)
     {
         while (IsComment(line)) line++;
-        return container is YamlMapping mapping ? mapping.Entries[0].Key.Place.Column - 1 : Indent(line);
+        return container is YamlMapping mapping ? mapping.Entries[0].Key.Place.Column - 1 : GetLineIndent(line);
     }
 
-    private bool IsComment(int line) => _lines[line].TrimStart().StartsWith('#');
+    private bool IsComment(int line) => _originalLines[line].TrimStart().StartsWith('#');
 
-    private int Indent(int line) => _lines[line].Length - _lines[line].TrimStart().Length;
+    private int GetLineIndent(int line) => _originalLines[line].Length - _originalLines[line].TrimStart().Length;
 
     /// <summary>
     /// Returns whether the parts appear on ascending lines. They do not for a YAML merge that could not be folded,

@@ -13,32 +13,35 @@ internal static class MappedTargets
     /// <param name="nodes">The names of the cluster's nodes.</param>
     public static YamlMapping AfterUpdate(YamlMapping previous, YamlMapping device, string[] nodes)
     {
-        var hasNewList = !ReferenceEquals(device.Find("targets"), previous.Find("targets"));
-        var mapped = MappedBy(device);
-        if (hasNewList || mapped.Length == 0 || mapped.SequenceEqual(MappedBy(previous))) return device;
-        if (DeviceTree.TargetsOf(device).Length > 0 && !FollowsMap(previous, nodes)) return device;
+        var hasNewTargets = !ReferenceEquals(device.Find("targets"), previous.Find("targets"));
+        var mappedNames = GetMappedNames(device);
+        if (hasNewTargets || mappedNames.Length == 0 || mappedNames.SequenceEqual(GetMappedNames(previous)))
+            return device;
+        if (DeviceTree.TargetsOf(device).Length > 0 && !TargetsMatchMap(previous, nodes)) return device;
         // A map that names no node has a typo. Use its names anyway, so that the file's validation reports them.
-        var known = Array.FindAll(mapped, name => nodes.Any(node => NodeName.Same(node, name)));
-        return device.Put("targets", MappingBuilder.Words(known.Length > 0 ? known : mapped));
+        var mappedNodes = Array.FindAll(mappedNames, name => nodes.Any(node => NodeName.Same(node, name)));
+        return device.Put("targets", MappingBuilder.Words(mappedNodes.Length > 0 ? mappedNodes : mappedNames));
     }
 
     /// <summary>Returns the device with a new node among its targets, if the map defines them and names it.</summary>
     /// <param name="nodes">The names of the cluster's nodes before the addition.</param>
     public static YamlMapping WithNode(YamlMapping device, string[] nodes, string added)
     {
-        var becomesTarget = FollowsMap(device, nodes) && MappedBy(device).Any(name => NodeName.Same(name, added));
+        var becomesTarget =
+            TargetsMatchMap(device, nodes) && GetMappedNames(device).Any(name => NodeName.Same(name, added));
         if (!becomesTarget) return device;
         return device.Put("targets", MappingBuilder.Words([.. DeviceTree.TargetsOf(device), added]));
     }
 
     /// <summary>Returns whether the targets are exactly those nodes of the cluster that the map names.</summary>
-    private static bool FollowsMap(YamlMapping device, string[] nodes)
+    private static bool TargetsMatchMap(YamlMapping device, string[] nodes)
     {
         var targets = DeviceTree.TargetsOf(device);
         if (targets.Length == 0) return false;
-        var mappedNodes = MappedBy(device).Intersect(nodes, StringComparer.OrdinalIgnoreCase);
+        var mappedNodes = GetMappedNames(device).Intersect(nodes, StringComparer.OrdinalIgnoreCase);
         return targets.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(mappedNodes);
     }
 
-    private static string[] MappedBy(YamlMapping device) => [.. DeviceTree.HostMapOf(device).Select(each => each.Node)];
+    private static string[] GetMappedNames(YamlMapping device) =>
+        [.. DeviceTree.HostMapOf(device).Select(each => each.Node)];
 }

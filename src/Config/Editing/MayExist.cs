@@ -15,10 +15,10 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
     {
         // An earlier release created resources with the default timeouts, and not with those that the agent advises.
         // Such a resource counts as the same too.
-        if (Creation is IResourceCreation { CreatedId: { } id, WithoutAdvice: { } plain }
+        if (Creation is IResourceCreation { CreatedId: { } id, WithoutAdvice: { } creationWithoutAdvice }
             && ResourceTree.Find(file, id) is not null)
         {
-            var faultWithoutAdvice = new MayExist(plain).Change(ref file);
+            var faultWithoutAdvice = new MayExist(creationWithoutAdvice).Change(ref file);
             if (faultWithoutAdvice is null) return null;
         }
 
@@ -26,19 +26,19 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         if (fault?.Kind != EditFaultKind.Exists) return fault;
 
         // The object exists. Compare the file's settings with those that it would have if the object were created anew.
-        if (SettingsOf(Recreate(file)) is not { } differing) return fault;
-        differing.SymmetricExceptWith(SettingsOf(file) ?? []);
+        if (ReadSettings(Recreate(file)) is not { } differing) return fault;
+        differing.SymmetricExceptWith(ReadSettings(file) ?? []);
         var paths = string.Join(", ", differing.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
         return paths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {paths}" };
     }
 
     /// <summary>Returns the settings of a cluster file, or null if there is no file or it has errors.</summary>
-    private static HashSet<Setting>? SettingsOf(YamlMapping? file)
+    private static HashSet<Setting>? ReadSettings(YamlMapping? file)
     {
         if (file is null) return null;
         var bytes = Encoding.UTF8.GetBytes(YamlWriter.Write(file));
-        if (ClusterFileReader.Read(bytes, fileName: "").Value is not { } read) return null;
-        return [.. SettingList.Of(read.Cluster).All];
+        if (ClusterFileReader.Read(bytes, fileName: "").Value is not { } parsed) return null;
+        return [.. SettingList.Of(parsed.Cluster).All];
     }
 
     /// <summary>
@@ -50,19 +50,20 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         CreateResource resource => Recreate(file, resource.Id),
         IResourceCreation { CreatedId: { } id } => Recreate(file, id),
         AddDevice => Recreate(file, DeviceTree.Key, device => device.TextOf("id")),
-        AddConstraint or PcsConstraint => Recreate(file, "constraints", ConstraintTree.Name),
-        AddWitness witness => CreateIn(file.Put("quorum", witness.Key, "")),
+        AddConstraint or PcsConstraint => Recreate(file, "constraints", ConstraintTree.FormatName),
+        AddWitness witness => TryApplyCreation(file.Put("quorum", witness.Key, "")),
         _ => null,
     };
 
-    /// <summary>Recreates an item of the list under the key <paramref name="list"/>.</summary>
-    private YamlMapping? Recreate(YamlMapping file, string list, Func<YamlMapping, string> nameOf)
+    /// <summary>Recreates an item of the list under the key <paramref name="listKey"/>.</summary>
+    private YamlMapping? Recreate(YamlMapping file, string listKey, Func<YamlMapping, string> nameOf)
     {
         // Apply the edit to a file without the list, so that the new item is the only one.
-        var scratchFile = CreateIn(file.Put(list, null));
-        if (scratchFile?.ItemsOf(list) is not [YamlMapping made]) return null;
-        var items = file.ItemsOf(list).OfType<YamlMapping>().Select(it => nameOf(it) == nameOf(made) ? made : it);
-        return file.PutItems(list, [.. items]);
+        var scratchFile = TryApplyCreation(file.Put(listKey, null));
+        if (scratchFile?.ItemsOf(listKey) is not [YamlMapping created]) return null;
+        var items = file.ItemsOf(listKey).OfType<YamlMapping>()
+            .Select(item => nameOf(item) == nameOf(created) ? created : item);
+        return file.PutItems(listKey, [.. items]);
     }
 
     /// <summary>
@@ -72,15 +73,15 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
     private YamlMapping? Recreate(YamlMapping file, string id)
     {
         var withoutResource = ResourceTree.Replace(file, id, _ => null) ?? file;
-        if (CreateIn(withoutResource) is not { } scratchFile) return null;
-        if (ResourceTree.Find(scratchFile, id) is not { } made) return null;
+        if (TryApplyCreation(withoutResource) is not { } scratchFile) return null;
+        if (ResourceTree.Find(scratchFile, id) is not { } created) return null;
         if (ResourceTree.GroupOf(scratchFile, id) != ResourceTree.GroupOf(file, id)) return null;
         return ResourceTree.Replace(
-            file, id, old => made.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")));
+            file, id, old => created.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")));
     }
 
     /// <summary>Returns the file with the creating edit applied, or null if the edit fails.</summary>
-    private YamlMapping? CreateIn(YamlMapping file)
+    private YamlMapping? TryApplyCreation(YamlMapping file)
     {
         var fault = Creation.Change(ref file);
         return fault is null ? file : null;

@@ -11,23 +11,24 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class NodeEdits
 {
-    public static FileEdited Answer(EditFile call)
+    public static FileEdited HandleRequest(EditFile request)
     {
-        var text = Encoding.UTF8.GetString(call.Content.Bytes.Span);
+        var text = Encoding.UTF8.GetString(request.Content.Bytes.Span);
         var fault = default(EditFault);
-        var edited = call switch
+        var edited = request switch
         {
-            EditInNode add => new AddNode(NodeOf(add), add.Node.Id.Index).Change(text, out fault),
+            EditInNode add => new AddNode(ToNodeConfiguration(add), add.Node.Id.Index).Change(text, out fault),
             EditOutNode remove => new RemoveNode(remove.Node).Change(text, out fault),
             EditKeys keys => new SetKeyFiles(keys.Key, keys.PreviousKey).Change(text, out fault),
             KeepModes modes =>
-                CommandedModes.Prune(CommandedModes.Keep(Encoding.UTF8.GetString(modes.Running.Bytes.Span), text)),
-            _ => throw new InvariantViolation($"{call.GetType().Name} is no known edit"),
+                CommandedModes.RemoveStaleMarkers(
+                    CommandedModes.PreserveModes(Encoding.UTF8.GetString(modes.Running.Bytes.Span), text)),
+            _ => throw new InvariantViolation($"{request.GetType().Name} is no known edit"),
         };
-        return new FileEdited(call.Id, new Payload(Encoding.UTF8.GetBytes(edited ?? "")), fault?.Text ?? "");
+        return new FileEdited(request.Id, new Payload(Encoding.UTF8.GetBytes(edited ?? "")), fault?.Text ?? "");
     }
 
-    private static NodeConfiguration NodeOf(EditInNode add) =>
+    private static NodeConfiguration ToNodeConfiguration(EditInNode add) =>
         new(add.Node.Name, Address: add.Node.Addresses is [var first, ..] ? first : "", Port: add.Node.Port)
         {
             FurtherAddresses = [.. add.Node.Addresses.Skip(1)], Zone = add.Zone,

@@ -10,7 +10,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     {
         string[] ids = [.. ResourceTree.IdsOf(file)];
         string[] words = [.. Words.Select(word => Translate(word, ids))];
-        if (words is ["remove" or "delete", .. var named]) return Remove(ref file, named);
+        if (words is ["remove" or "delete", .. var identifyingWords]) return Remove(ref file, identifyingWords);
         if (words is ["add", .. var rest]) words = rest;
         // Resource sets and rules in the syntax of pcs are not supported.
         if (words is [] or ["set", ..] or [_, "rule", ..])
@@ -42,7 +42,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
         "master" or "promoted" when Kind == "colocation" => "promoted",
         "slave" or "unpromoted" when Kind == "colocation" => "unpromoted",
         "started" when Kind == "colocation" => "started",
-        _ => ResourceTree.WithoutCloneEnding(word) is { } id && ids.Contains(id) ? id : word,
+        _ => ResourceTree.StripCloneSuffix(word) is { } id && ids.Contains(id) ? id : word,
     };
 
     /// <summary>
@@ -52,12 +52,12 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     {
         if (words.Length == 0) return EditFault.Misread("name the resources of the constraint");
         if (ConstraintTree.Remove(ref file, [Kind, .. words]) is not { } fault) return null;
-        var fitting = ConstraintTree.Describe(file).Where(Matches).ToList();
-        return fitting switch
+        var matching = ConstraintTree.Describe(file).Where(Matches).ToList();
+        return matching switch
         {
             [] => fault,
-            [var only] => ConstraintTree.Remove(ref file, only.Split(' ')),
-            _ => EditFault.Misread($"several constraints fit; write out one of them: {string.Join("; ", fitting)}"),
+            [var singleMatch] => ConstraintTree.Remove(ref file, singleMatch.Split(' ')),
+            _ => EditFault.Misread($"several constraints fit; write out one of them: {string.Join("; ", matching)}"),
         };
 
         bool Matches(string description)

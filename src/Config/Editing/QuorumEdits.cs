@@ -18,8 +18,8 @@ internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
             if (word.Split('=', 2) is not [var name, var text] || name.Split('.').Contains(""))
                 return EditFault.Misread($"'{word}' is no option; write NAME=VALUE, such as auto-tie-breaker=true");
             var isList = name is "auto-tie-breaker-node" or "disk.device";
-            var value = text == "" ? null : QuorumWriter.OneOrMore(isList ? text.Split(',') : [text]);
-            file = Put(file, ["quorum", .. name.Split('.', MaxDepth)], value);
+            var value = text == "" ? null : QuorumWriter.ScalarOrList(isList ? text.Split(',') : [text]);
+            file = PutAtPath(file, ["quorum", .. name.Split('.', MaxDepth)], value);
         }
 
         return null;
@@ -29,12 +29,12 @@ internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
     /// Sets the value at a path of keys, or removes it if it is null. Mappings on the path are created as needed, and
     /// removed once they are empty.
     /// </summary>
-    private static YamlMapping Put(YamlMapping mapping, string[] path, YamlNode? value)
+    private static YamlMapping PutAtPath(YamlMapping mapping, string[] path, YamlNode? value)
     {
         if (path is [var key]) return mapping.Put(key, value);
         var found = mapping.Find(path[0]) as YamlMapping;
         if (found is null && value is null) return mapping;
-        var inner = Put(found ?? new YamlMapping(Place: default, Entries: []), path[1..], value);
+        var inner = PutAtPath(found ?? new YamlMapping(Place: default, Entries: []), path[1..], value);
         return mapping.Put(path[0], inner.Entries.Count == 0 ? null : inner);
     }
 }
@@ -66,7 +66,7 @@ internal sealed record RemoveWitness(string Key) : FileEdit
             return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
         file = file.Put("quorum", Key, "");
         var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
-        if (TwoNodeOption.Fits(file) && hasFencing) file = file.Put("quorum", "two-node", "true");
+        if (TwoNodeOption.IsApplicable(file) && hasFencing) file = file.Put("quorum", "two-node", "true");
         return null;
     }
 }
@@ -78,7 +78,7 @@ internal static class TwoNodeOption
     /// Returns whether the cluster has exactly two members, each with one vote and no zone, and has neither another way
     /// to keep a quorum nor a watchdog device.
     /// </summary>
-    public static bool Fits(YamlMapping file)
+    public static bool IsApplicable(YamlMapping file)
     {
         var nodeEntries = (file.Find("nodes") as YamlMapping)?.Entries ?? [];
         var members = nodeEntries.Select(each => each.Value).OfType<YamlMapping>()

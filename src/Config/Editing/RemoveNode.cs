@@ -15,59 +15,61 @@ internal sealed record RemoveNode(string Name) : FileEdit
             return new EditFault(EditFaultKind.Unknown, $"there is no node '{Name}'; see 'ocf status'");
         var isMember = (nodes.Find(key) as YamlMapping)?.FlagOf("remote") != true;
         // A node without a 'number' is numbered by its position. Write the numbers down before the positions shift.
-        foreach (var (position, later) in nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key))
-            if ((later.Value as YamlMapping)?.Find("number") is null)
-                nodes = nodes.Put(later.Key.Value, "number", $"{position}");
+        foreach (var (position, entry) in nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key))
+            if ((entry.Value as YamlMapping)?.Find("number") is null)
+                nodes = nodes.Put(entry.Key.Value, "number", $"{position}");
         file = file.Put("nodes", nodes.Put(key, null));
 
-        file = WithoutKey(file, "fencing-topology");
-        file = Map(file, "resources", WithoutScores);
-        file = Map(file, "templates", WithoutScores);
-        var remaining = DeviceTree.NodesOf(file);
-        file = Map(file, DeviceTree.Key, device => WithoutLead(device, remaining));
-        file = Map(file, DeviceTree.Key, WithoutTarget);
-        file = Map(file, "constraints", each => IsAboutNode(each) ? null : each);
+        file = WithoutNodeEntry(file, "fencing-topology");
+        file = MapItems(file, "resources", WithoutScores);
+        file = MapItems(file, "templates", WithoutScores);
+        var remainingNodes = DeviceTree.NodesOf(file);
+        file = MapItems(file, DeviceTree.Key, device => WithoutHeadStart(device, remainingNodes));
+        file = MapItems(file, DeviceTree.Key, WithoutTarget);
+        file = MapItems(file, "constraints", each => IsLocationOnNode(each) ? null : each);
 
-        var isPair = TwoNodeOption.Fits(file)
+        var needsTwoNode = TwoNodeOption.IsApplicable(file)
             && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
-        if (isMember) file = file.Put("quorum", "two-node", isPair ? "true" : "");
+        if (isMember) file = file.Put("quorum", "two-node", needsTwoNode ? "true" : "");
         return null;
     }
 
     /// <summary>Returns the mapping with each item changed in the list under a key.</summary>
     /// <param name="change">Returns the changed item, or null to remove it.</param>
-    private static YamlMapping Map(YamlMapping mapping, string list, Func<YamlMapping, YamlMapping?> change) =>
-        mapping.ItemsOf(list) is [_, ..] items
-            ? mapping.PutItems(list, [.. items.OfType<YamlMapping>().Select(change).OfType<YamlNode>()])
+    private static YamlMapping MapItems(YamlMapping mapping, string listKey, Func<YamlMapping, YamlMapping?> change) =>
+        mapping.ItemsOf(listKey) is [_, ..] items
+            ? mapping.PutItems(listKey, [.. items.OfType<YamlMapping>().Select(change).OfType<YamlNode>()])
             : mapping;
 
     /// <summary>Returns whether a constraint is <c>location ... on NODE</c> for this node, without a rule.</summary>
-    private bool IsAboutNode(YamlMapping constraint) =>
-        ConstraintTree.Name(constraint).Split(' ') is ["location", .. var subject, "on", var node]
+    private bool IsLocationOnNode(YamlMapping constraint) =>
+        ConstraintTree.FormatName(constraint).Split(' ') is ["location", .. var subject, "on", var node]
         && !subject.Contains("if") && NodeName.Same(node, Name);
 
     /// <summary>Removes this node's entry from a nested mapping whose keys are names of nodes.</summary>
-    private YamlMapping WithoutKey(YamlMapping mapping, string byNode) =>
-        (mapping.Find(byNode) as YamlMapping)?.KeyOfNode(Name) is { } key ? mapping.Put(byNode, key, "") : mapping;
+    private YamlMapping WithoutNodeEntry(YamlMapping mapping, string sectionKey) =>
+        (mapping.Find(sectionKey) as YamlMapping)?.KeyOfNode(Name) is { } key
+            ? mapping.Put(sectionKey, key, "")
+            : mapping;
 
     /// <summary>Removes this node's scores from a resource, and from the members if it is a group.</summary>
     private YamlMapping WithoutScores(YamlMapping resource)
     {
-        resource = WithoutKey(resource, "prefer");
-        resource = WithoutKey(resource, "avoid");
-        return Map(resource, "group", WithoutScores);
+        resource = WithoutNodeEntry(resource, "prefer");
+        resource = WithoutNodeEntry(resource, "avoid");
+        return MapItems(resource, "group", WithoutScores);
     }
 
     /// <summary>Removes this node from a fence device. Returns null if it was the only target.</summary>
     private YamlMapping? WithoutTarget(YamlMapping device)
     {
-        var targets = device.Find("targets") is YamlScalar only ? [only] : device.ItemsOf("targets");
-        YamlNode[] others = [.. targets.OfType<YamlScalar>().Where(each => !NodeName.Same(each.Value, Name))];
+        var targets = device.Find("targets") is YamlScalar singleTarget ? [singleTarget] : device.ItemsOf("targets");
+        YamlNode[] otherTargets = [.. targets.OfType<YamlScalar>().Where(each => !NodeName.Same(each.Value, Name))];
         // Remove the device, because without a list of targets it would claim to fence all nodes.
-        if (others.Length == 0 && targets.Count > 0) return null;
-        if (others.Length < targets.Count) device = device.PutItems("targets", others);
-        device = WithoutKey(device, "delay");
-        device = WithoutKey(device, "target-delay");
+        if (otherTargets.Length == 0 && targets.Count > 0) return null;
+        if (otherTargets.Length < targets.Count) device = device.PutItems("targets", otherTargets);
+        device = WithoutNodeEntry(device, "delay");
+        device = WithoutNodeEntry(device, "target-delay");
         return WithoutPlug(device);
     }
 
@@ -75,13 +77,13 @@ internal sealed record RemoveNode(string Name) : FileEdit
     /// Removes a device's delays if they are equal for all remaining nodes. They only let the removed node win a fence
     /// race, and would override the default head start in a pair.
     /// </summary>
-    private YamlMapping WithoutLead(YamlMapping device, string[] remaining)
+    private YamlMapping WithoutHeadStart(YamlMapping device, string[] remainingNodes)
     {
         if (device.Find("delay") is not YamlMapping delays || delays.KeyOfNode(Name) is not null) return device;
         var targets = DeviceTree.TargetsOf(device);
         var fencesAll = targets is [] or ["all"]
-            || remaining.All(node => targets.Any(target => NodeName.Same(target, node)));
-        var times = remaining.Select(node => delays.KeyOfNode(node) is { } key ? delays.TextOf(key) : "");
+            || remainingNodes.All(node => targets.Any(target => NodeName.Same(target, node)));
+        var times = remainingNodes.Select(node => delays.KeyOfNode(node) is { } key ? delays.TextOf(key) : "");
         return fencesAll && times.Distinct().Count() == 1 ? device.Put("delay", null) : device;
     }
 
@@ -92,7 +94,9 @@ internal sealed record RemoveNode(string Name) : FileEdit
     private YamlMapping WithoutPlug(YamlMapping device)
     {
         var map = DeviceTree.HostMapOf(device);
-        var others = map.Where(each => !NodeName.Same(each.Node, Name)).ToList();
-        return others.Count < map.Count ? device.Put("params", HostMap.Parameter, HostMap.Write(others)) : device;
+        var otherPlugs = map.Where(each => !NodeName.Same(each.Node, Name)).ToList();
+        return otherPlugs.Count < map.Count
+            ? device.Put("params", HostMap.Parameter, HostMap.Write(otherPlugs))
+            : device;
     }
 }

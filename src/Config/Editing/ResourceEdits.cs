@@ -8,11 +8,13 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        if (WhyTaken(file, Id, Agent) is { } taken) return taken;
-        var words = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
-        if (words.Apply(Words) is { } wrong) return EditFault.Misread(wrong);
-        var resource = words.Resource;
-        file = words.Group == "" ? ResourceTree.Add(file, resource) : ResourceTree.AddTo(words.Group, file, resource);
+        if (CheckIdIsFree(file, Id, Agent) is { } conflict) return conflict;
+        var parser = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
+        if (parser.Apply(Words) is { } error) return EditFault.Misread(error);
+        var resource = parser.Resource;
+        file = parser.Group == ""
+            ? ResourceTree.Add(file, resource)
+            : ResourceTree.AddToGroup(parser.Group, file, resource);
         return null;
     }
 
@@ -20,11 +22,11 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
     /// Returns an error if the id is in use, and else null. If the agents differ, the advice is to delete the resource,
     /// because an update cannot change a mistyped agent.
     /// </summary>
-    internal static EditFault? WhyTaken(YamlMapping file, string id, string agent)
+    internal static EditFault? CheckIdIsFree(YamlMapping file, string id, string agent)
     {
-        if (ResourceTree.Find(file, id) is not { } present) return null;
-        var remedy = present.TextOf("agent") is { Length: > 0 } other && other != agent
-            ? $"to replace its agent {other}, first run 'ocf resource delete {id}'"
+        if (ResourceTree.Find(file, id) is not { } existing) return null;
+        var remedy = existing.TextOf("agent") is { Length: > 0 } existingAgent && existingAgent != agent
+            ? $"to replace its agent {existingAgent}, first run 'ocf resource delete {id}'"
             : $"'ocf resource update {id}' changes it";
         return new EditFault(EditFaultKind.Exists, $"there is a resource '{id}' already; {remedy}");
     }
@@ -36,17 +38,17 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        var wrong = default(string);
+        var error = default(string);
         var changed = ResourceTree.Replace(file, Id, resource =>
         {
-            var words = new ResourceWords(resource);
-            wrong = words.Apply(Words);
-            if (wrong is null && words.Group != "") wrong = "a resource cannot go to another group";
-            return words.Resource;
+            var parser = new ResourceWords(resource);
+            error = parser.Apply(Words);
+            if (error is null && parser.Group != "") error = "a resource cannot go to another group";
+            return parser.Resource;
         });
-        if (changed is null) return ResourceTree.Unknown(file, Id);
+        if (changed is null) return ResourceTree.CreateUnknownResourceFault(file, Id);
         file = changed;
-        return EditFault.Misread(wrong);
+        return EditFault.Misread(error);
     }
 }
 
@@ -55,8 +57,9 @@ public sealed record DeleteResource(string Id) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        var id = ResourceTree.CloneNamed(file, Id) ?? Id;
-        if (ResourceTree.Replace(file, id, _ => null) is not { } changed) return ResourceTree.Unknown(file, id);
+        var id = ResourceTree.ResolveCloneName(file, Id) ?? Id;
+        if (ResourceTree.Replace(file, id, _ => null) is not { } changed)
+            return ResourceTree.CreateUnknownResourceFault(file, id);
         file = WithoutReferences(changed, file);
         return null;
     }
@@ -72,15 +75,15 @@ public sealed record DeleteResource(string Id) : FileEdit
             from stem in (string[])[id, $"{id}-ip"]
             from number in Enumerable.Range(0, UniqueClone.MostInstances)
             select $"{stem}-{number}";
-        string[] gone = [.. ResourceTree.IdsOf(previous).Concat(instances).Except(ResourceTree.IdsOf(changed))];
-        var file = ConstraintTree.Without(changed, gone);
+        string[] deletedIds = [.. ResourceTree.IdsOf(previous).Concat(instances).Except(ResourceTree.IdsOf(changed))];
+        var file = ConstraintTree.WithoutResources(changed, deletedIds);
         if (file.Find("tags") is not YamlMapping tags) return file;
         foreach (var (tag, members) in tags.Entries)
-            if (members is YamlSequence list && list.Items.Any(IsGone))
-                tags = tags.With(tag.Value, list with { Items = [.. list.Items.Where(item => !IsGone(item))] });
+            if (members is YamlSequence list && list.Items.Any(IsDeleted))
+                tags = tags.With(tag.Value, list with { Items = [.. list.Items.Where(item => !IsDeleted(item))] });
         return file.With("tags", tags);
 
-        bool IsGone(YamlNode item) => item is YamlScalar word && gone.Contains(word.Value);
+        bool IsDeleted(YamlNode item) => item is YamlScalar word && deletedIds.Contains(word.Value);
     }
 }
 
@@ -93,40 +96,42 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
     {
         var ids = ResourceTree.IdsOf(file).ToHashSet();
         if (ResourceTree.Replace(file, Id, found => found.Put("id", MappingBuilder.Word(NewId))) is not { } changed)
-            return ResourceTree.Unknown(file, Id);
+            return ResourceTree.CreateUnknownResourceFault(file, Id);
         if (Id == NewId) return null;
         if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
-        if (Names.CheckReferable(NewId, "resource's id") is { } wrong) return EditFault.Misread(wrong);
+        if (Names.CheckReferable(NewId, "resource's id") is { } error) return EditFault.Misread(error);
 
         // The instances of a globally unique clone or a bundle are named after it, so references to them change too,
         // unless another resource has that id. The empty suffix stands for the resource itself.
         var instanceSuffixes = Enumerable.Range(0, UniqueClone.MostInstances)
             .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" })
-            .Where(ending => !ids.Contains(Id + ending));
-        var renamed = instanceSuffixes.Append("").ToDictionary(ending => Id + ending, ending => NewId + ending);
-        file = ConstraintTree.Renamed(changed, renamed);
+            .Where(suffix => !ids.Contains(Id + suffix));
+        var newIdByOldId = instanceSuffixes.Append("").ToDictionary(suffix => Id + suffix, suffix => NewId + suffix);
+        file = ConstraintTree.WithRenamedResources(changed, newIdByOldId);
         if (file.Find("tags") is YamlMapping tags)
         {
             var renamedTags = tags;
-            foreach (var tag in tags.Entries) renamedTags = InList(renamedTags, tag.Key.Value);
+            foreach (var tag in tags.Entries) renamedTags = RenameInList(renamedTags, tag.Key.Value);
             file = file.With("tags", renamedTags);
         }
 
         if (file.ItemsOf("fencing") is [_, ..] devices)
         {
-            var updated = devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each);
+            var updated = devices.Select(each => each is YamlMapping device ? RenameInList(device, "resources") : each);
             file = file.PutItems("fencing", [.. updated]);
         }
 
         return null;
 
         // Returns the same mapping if no item changes, so that its formatting is preserved.
-        YamlMapping InList(YamlMapping mapping, string key) =>
-            mapping.Find(key) is YamlSequence list && list.Items.Any(item => !ReferenceEquals(Of(item), item))
-                ? mapping.With(key, list with { Items = [.. list.Items.Select(Of)] })
+        YamlMapping RenameInList(YamlMapping mapping, string key) =>
+            mapping.Find(key) is YamlSequence list && list.Items.Any(item => !ReferenceEquals(RenameItem(item), item))
+                ? mapping.With(key, list with { Items = [.. list.Items.Select(RenameItem)] })
                 : mapping;
 
-        YamlNode Of(YamlNode item) =>
-            item is YamlScalar word && renamed.TryGetValue(word.Value, out var id) ? MappingBuilder.Word(id) : item;
+        YamlNode RenameItem(YamlNode item) =>
+            item is YamlScalar word && newIdByOldId.TryGetValue(word.Value, out var id)
+                ? MappingBuilder.Word(id)
+                : item;
     }
 }

@@ -10,7 +10,7 @@ internal static class ResourceText
     /// null with the reason in <c>fault</c>.
     /// </summary>
     /// <param name="id">The resource's id, or null for the list of all resources.</param>
-    public static string? Of(string text, string? id, out EditFault? fault)
+    public static string? Format(string text, string? id, out EditFault? fault)
     {
         fault = null;
         var file = ClusterList.Read(text) ?? new YamlMapping(Place: default, Entries: []);
@@ -20,42 +20,45 @@ internal static class ResourceText
             return YamlWriter.Write(new YamlMapping(Place: default, Entries: []).Put("resources", allResources));
         }
 
-        id = ResourceTree.CloneNamed(file, id) ?? id;
+        id = ResourceTree.ResolveCloneName(file, id) ?? id;
         if (ResourceTree.Find(file, id) is not { } resource)
         {
-            fault = ResourceTree.Unknown(file, id);
+            fault = ResourceTree.CreateUnknownResourceFault(file, id);
             return null;
         }
 
         var group = ResourceTree.GroupOf(file, id);
         // A constraint affects the resource if it names it, its group, its template, a member, or a tag of any of them.
-        string[] ids = [id, group ?? id, resource.TextOf("template"), .. ResourceTree.MembersOf(resource)];
+        string[] relatedIds = [id, group ?? id, resource.TextOf("template"), .. ResourceTree.MembersOf(resource)];
         var tags = file.Find("tags") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
-        var own = tags.Entries.Select(each => each.Key.Value)
-            .Where(tag => tags.ItemsOf(tag).OfType<YamlScalar>().Any(each => ids.Contains(each.Value)));
+        var relatedTags = tags.Entries.Select(each => each.Key.Value)
+            .Where(tag => tags.ItemsOf(tag).OfType<YamlScalar>().Any(each => relatedIds.Contains(each.Value)));
         var groupComment = group is null ? "" : $"# in the group {group}\n";
-        var constraintComments = ConstraintTree.About(file, [.. ids, .. own]).Select(each => $"# {each}\n");
+        var constraintComments =
+            ConstraintTree.DescribeInvolving(file, [.. relatedIds, .. relatedTags]).Select(each => $"# {each}\n");
         return YamlWriter.Write(resource) + groupComment + string.Concat(constraintComments);
     }
 }
 
 /// <summary>Puts an edited <see cref="ResourceText"/> back, unless the resource has changed meanwhile.</summary>
-/// <param name="Shown">The text before it was edited.</param>
-internal sealed record ReplaceResource(string Id, string Shown, string Edited, string FileName) : FileEdit
+/// <param name="OriginalText">The text before it was edited.</param>
+internal sealed record ReplaceResource(string Id, string OriginalText, string EditedText, string FileName) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        var read = FileReader.Read(Edited, FileName, (root, values) => values.Mapping(root, "a resource")?.Mapping);
-        if (read.Diagnostics.Count > 0) return EditFault.Misread(string.Join('\n', read.Diagnostics));
-        if (read.Value is not { } edited || edited.TextOf("id") != Id)
+        var parsed =
+            FileReader.Read(EditedText, FileName, (root, values) => values.Mapping(root, "a resource")?.Mapping);
+        if (parsed.Diagnostics.Count > 0) return EditFault.Misread(string.Join('\n', parsed.Diagnostics));
+        if (parsed.Value is not { } edited || edited.TextOf("id") != Id)
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
-        if (ResourceTree.Find(file, Id) is not { } present) return ResourceTree.Unknown(file, Id);
+        if (ResourceTree.Find(file, Id) is not { } current) return ResourceTree.CreateUnknownResourceFault(file, Id);
         // There is nothing to do if the text was not edited, or if the file has the edited content already.
-        if (ClusterList.Read(Shown) is not { } shown || shown.ContentEquals(edited) || present.ContentEquals(edited))
+        if (ClusterList.Read(OriginalText) is not { } original || original.ContentEquals(edited)
+            || current.ContentEquals(edited))
             return null;
-        if (ClusterList.Read(YamlWriter.Write(present))?.ContentEquals(shown) != true)
+        if (ClusterList.Read(YamlWriter.Write(current))?.ContentEquals(original) != true)
             return new EditFault(EditFaultKind.Exists, $"another change of '{Id}' came first; edit it again");
-        file = ResourceTree.Replace(file, Id, old => (YamlMapping)Graft(old, edited)) ?? file;
+        file = ResourceTree.Replace(file, Id, old => (YamlMapping)Merge(old, edited)) ?? file;
         return null;
     }
 
@@ -63,7 +66,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
     /// Merges the edited tree into the old one. Unchanged nodes keep their position in the cluster file, and so their
     /// comments.
     /// </summary>
-    private static YamlNode Graft(YamlNode? old, YamlNode edited) => edited switch
+    private static YamlNode Merge(YamlNode? old, YamlNode edited) => edited switch
     {
         _ when old?.ContentEquals(edited) == true => old,
         YamlMapping mapping => MergeMapping(old as YamlMapping, mapping),
@@ -79,7 +82,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
         {
             var oldEntry = old?.Entries.FirstOrDefault(each => each.Key.ContentEquals(entry.Key));
             var baseEntry = oldEntry ?? new YamlEntry(entry.Key with { Place = default }, entry.Value);
-            entries.Add(baseEntry with { Value = Graft(oldEntry?.Value, entry.Value) });
+            entries.Add(baseEntry with { Value = Merge(oldEntry?.Value, entry.Value) });
         }
 
         var baseMapping = old ?? new YamlMapping(Place: default, Entries: []);
@@ -94,7 +97,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
         {
             var id = (item as YamlMapping)?.TextOf("id");
             var oldItem = old?.Items.OfType<YamlMapping>().FirstOrDefault(each => id != "" && each.TextOf("id") == id);
-            items.Add(Graft(oldItem, item));
+            items.Add(Merge(oldItem, item));
         }
 
         var baseList = old ?? new YamlSequence(Place: default, Items: []);

@@ -14,7 +14,7 @@ internal sealed class ResourceWords(YamlMapping resource)
         [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutOf ?? [])];
 
     /// <summary>The section to which the next words belong.</summary>
-    private string _part = "params";
+    private string _section = "params";
 
     /// <summary>The action to which the next settings of an <c>op</c> section belong, or empty before one.</summary>
     private string _action = "";
@@ -29,12 +29,12 @@ internal sealed class ResourceWords(YamlMapping resource)
     {
         foreach (var word in words)
         {
-            var error = word.Split('=', 2) is [var name, var value] ? Put(name, value) : Begin(word);
+            var error = word.Split('=', 2) is [var name, var value] ? ApplySetting(name, value) : ApplyBareWord(word);
             if (error is not null) return error;
         }
 
-        var lacksName = _part is "op" or "group" && _action == "" && Group == "";
-        return lacksName ? $"something is missing behind '{_part}'" : null;
+        var lacksName = _section is "op" or "group" && _action == "" && Group == "";
+        return lacksName ? $"something is missing behind '{_section}'" : null;
     }
 
     /// <summary>Appends <c>s</c> to a number without a unit, which counts seconds in Pacemaker.</summary>
@@ -44,15 +44,15 @@ internal sealed class ResourceWords(YamlMapping resource)
     /// Handles a word without <c>=</c>: an action, the name of a group, or the keyword that begins a section. Returns
     /// the error, or null.
     /// </summary>
-    private string? Begin(string word)
+    private string? ApplyBareWord(string word)
     {
-        if (_part == "op" && (_action == "" || Actions.Contains(word)))
+        if (_section == "op" && (_action == "" || Actions.Contains(word)))
         {
             _action = word;
             return Actions.Contains(word) ? null : $"there is no action '{word}'.{Suggestion.For(word, Actions)}";
         }
 
-        if (_part == "group" && Group == "")
+        if (_section == "group" && Group == "")
         {
             Group = word;
             return null;
@@ -60,24 +60,25 @@ internal sealed class ResourceWords(YamlMapping resource)
 
         if (word is not ("op" or "meta" or "clone" or "promotable" or "group"))
             return $"'{word}' is no setting; write NAME=VALUE, or begin with one of op, meta, clone, promotable, group";
-        _part = word == "promotable" ? "clone" : word;
+        _section = word == "promotable" ? "clone" : word;
         _action = "";
-        if (_part == "clone" && Resource.Find("clone") is null)
+        if (_section == "clone" && Resource.Find("clone") is null)
             Resource = Resource.Put("clone", new YamlMapping(Place: default, Entries: []));
         if (word == "promotable") Resource = Resource.Put("clone", "promotable", "true");
         return null;
     }
 
     /// <summary>Applies a <c>NAME=VALUE</c> word to the current section. Returns the error, or null.</summary>
-    private string? Put(string name, string value)
+    private string? ApplySetting(string name, string value)
     {
-        if (_part is "params" or "meta" or "clone")
+        if (_section is "params" or "meta" or "clone")
         {
-            Resource = Resource.Put(_part, name, value);
+            Resource = Resource.Put(_section, name, value);
             return null;
         }
 
-        if (_part == "group" || _action == "") return $"'{name}={value}' stands behind '{_part}', which wants a name";
+        if (_section == "group" || _action == "")
+            return $"'{name}={value}' stands behind '{_section}', which wants a name";
         if (name == "on-fail")
         {
             Resource = Resource.Put("on-fail", _action, value);

@@ -8,7 +8,7 @@ internal sealed record SetVotes(IReadOnlyList<string> Nodes, string Votes) : Fil
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        var wasPair = TwoNodeOption.Fits(file);
+        var wasPair = TwoNodeOption.IsApplicable(file);
         foreach (var name in Nodes)
         {
             if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(name) is not { } key)
@@ -18,7 +18,7 @@ internal sealed record SetVotes(IReadOnlyList<string> Nodes, string Votes) : Fil
         }
 
         var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
-        if (!wasPair && hasFencing && TwoNodeOption.Fits(file)) file = file.Put("quorum", "two-node", "true");
+        if (!wasPair && hasFencing && TwoNodeOption.IsApplicable(file)) file = file.Put("quorum", "two-node", "true");
         return null;
     }
 }

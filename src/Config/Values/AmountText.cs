@@ -13,7 +13,8 @@ internal static class AmountText
     /// <summary>Parses a size in bytes. Returns the error, or null on success.</summary>
     public static string? ReadSize(string text, out long bytes)
     {
-        if (Read(text, [("kB", 1000), ("MB", 1_000_000), ("GB", 1_000_000_000), ("B", 1)], MaxBytes, out bytes))
+        if (TryParseAmount(
+            text, [("kB", 1000), ("MB", 1_000_000), ("GB", 1_000_000_000), ("B", 1)], MaxBytes, out bytes))
             return null;
         return $"'{text}' is not an amount of data; write a whole number from 1B to 1GB, such as 1200B or 64kB";
     }
@@ -22,7 +23,7 @@ internal static class AmountText
     public static string? ReadRate(string text, out long bitsPerSecond)
     {
         (string, long)[] units = [("kbit", 1000), ("Mbit", 1_000_000), ("Gbit", 1_000_000_000), ("bit", 1)];
-        if (Read(text, units, MaxRate, out bitsPerSecond)) return null;
+        if (TryParseAmount(text, units, MaxRate, out bitsPerSecond)) return null;
         return $"'{text}' is not a bandwidth; write a whole number from 1bit to 100Gbit a second, such as 100kbit";
     }
 
@@ -31,8 +32,8 @@ internal static class AmountText
     public static string WriteRate(long bits) => bits % 1000 == 0 ? $"{bits / 1000}kbit" : $"{bits}bit";
 
     /// <summary>Parses a number with a unit. The first suffix that matches is used, so the shortest is last.</summary>
-    private static bool Read(
-        string text, ReadOnlySpan<(string Suffix, long Factor)> units, long most, out long amount)
+    private static bool TryParseAmount(
+        string text, ReadOnlySpan<(string Suffix, long Factor)> units, long max, out long amount)
     {
         amount = 0;
         foreach (var (suffix, factor) in units)
@@ -41,7 +42,7 @@ internal static class AmountText
             var number = text[..^suffix.Length];
             if (number.Length is 0 or > MaxDigits || !number.All(char.IsAsciiDigit)) return false;
             amount = long.Parse(number) * factor;
-            return amount > 0 && amount <= most;
+            return amount > 0 && amount <= max;
         }
 
         return false;

@@ -6,17 +6,17 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class DistributionText
 {
-    private static readonly string[] Known = ["normal", "uniform", "exp", "pareto"];
+    private static readonly string[] DistributionNames = ["normal", "uniform", "exp", "pareto"];
 
     /// <summary>Parses a span. Returns the diagnostic's code and message, or null on success.</summary>
     public static (string Code, string Message)? Read(string text, out SpanDistribution span)
     {
         span = SpanDistribution.Zero;
-        var dots = text.IndexOf("..", StringComparison.Ordinal);
-        var open = text.IndexOf('(');
-        if (open > 0) return ReadCall(text, open, out span);
-        if (dots >= 0) return ReadRange(text[..dots], text[(dots + 2)..], out span);
-        if (TimeText.Read(text, out var single) is { } wrong) return (Codes.BadTime, wrong);
+        var rangeIndex = text.IndexOf("..", StringComparison.Ordinal);
+        var parenthesisIndex = text.IndexOf('(');
+        if (parenthesisIndex > 0) return ReadCall(text, parenthesisIndex, out span);
+        if (rangeIndex >= 0) return ReadRange(text[..rangeIndex], text[(rangeIndex + 2)..], out span);
+        if (TimeText.Read(text, out var single) is { } error) return (Codes.BadTime, error);
         span = SpanDistribution.Fixed(single);
         return null;
     }
@@ -37,28 +37,28 @@ internal static class DistributionText
     private static (string Code, string Message)? ReadRange(string low, string high, out SpanDistribution span)
     {
         span = SpanDistribution.Zero;
-        if (TimeText.Read(low, out var least) is { } wrongLow) return (Codes.BadTime, wrongLow);
-        if (TimeText.Read(high, out var most) is { } wrongHigh) return (Codes.BadTime, wrongHigh);
-        if (least > most)
+        if (TimeText.Read(low, out var min) is { } lowError) return (Codes.BadTime, lowError);
+        if (TimeText.Read(high, out var max) is { } highError) return (Codes.BadTime, highError);
+        if (min > max)
             return (Codes.BadDistribution, $"the range {low}..{high} is the wrong way round; write {high}..{low}");
-        span = least == most ? SpanDistribution.Fixed(least) : SpanDistribution.Uniform(least, most);
+        span = min == max ? SpanDistribution.Fixed(min) : SpanDistribution.Uniform(min, max);
         return null;
     }
 
-    private static (string Code, string Message)? ReadCall(string text, int open, out SpanDistribution span)
+    private static (string Code, string Message)? ReadCall(string text, int parenthesisIndex, out SpanDistribution span)
     {
         span = SpanDistribution.Zero;
-        var name = text[..open].Trim();
+        var name = text[..parenthesisIndex].Trim();
         if (name == "lognormal")
             return (Codes.NotSupportedYet, "'lognormal' is not supported yet; use normal, exp or pareto");
-        if (!Known.Contains(name))
-            return (Codes.BadDistribution, $"unknown distribution '{name}'.{Suggestion.For(name, Known)}");
+        if (!DistributionNames.Contains(name))
+            return (Codes.BadDistribution, $"unknown distribution '{name}'.{Suggestion.For(name, DistributionNames)}");
         if (!text.EndsWith(')')) return (Codes.BadDistribution, $"'{text}' lacks its closing parenthesis");
-        var arguments = text[(open + 1)..^1].Split(',', StringSplitOptions.TrimEntries);
-        var needed = name == "exp" ? 1 : 2;
-        if (arguments.Length != needed || arguments[0].Length == 0)
-            return (Codes.BadDistribution, $"'{name}' takes {Usage(name)}");
-        if (TimeText.Read(arguments[0], out var first) is { } wrong) return (Codes.BadTime, wrong);
+        var arguments = text[(parenthesisIndex + 1)..^1].Split(',', StringSplitOptions.TrimEntries);
+        var argumentCount = name == "exp" ? 1 : 2;
+        if (arguments.Length != argumentCount || arguments[0].Length == 0)
+            return (Codes.BadDistribution, $"'{name}' takes {DescribeArguments(name)}");
+        if (TimeText.Read(arguments[0], out var first) is { } error) return (Codes.BadTime, error);
         switch (name)
         {
             case "exp":
@@ -69,25 +69,26 @@ internal static class DistributionText
             case "pareto":
                 return ReadPareto(first, arguments[1], out span);
             default:
-                if (TimeText.Read(arguments[1], out var deviation) is { } bad) return (Codes.BadTime, bad);
+                if (TimeText.Read(arguments[1], out var deviation) is { } deviationError)
+                    return (Codes.BadTime, deviationError);
                 span = new SpanDistribution(DistributionKind.Normal, first, deviation);
                 return null;
         }
     }
 
-    private static (string Code, string Message)? ReadPareto(TimeSpan least, string shape, out SpanDistribution span)
+    private static (string Code, string Message)? ReadPareto(TimeSpan min, string shape, out SpanDistribution span)
     {
         span = SpanDistribution.Zero;
-        var plain = shape.Length is > 0 and <= 6 && shape.All(each => each == '.' || char.IsAsciiDigit(each));
-        if (!plain || !decimal.TryParse(shape, out var value) || value is < 1 or > 100)
+        var isShortDecimal = shape.Length is > 0 and <= 6 && shape.All(each => each == '.' || char.IsAsciiDigit(each));
+        if (!isShortDecimal || !decimal.TryParse(shape, out var value) || value is < 1 or > 100)
             return (
                 Codes.BadDistribution, $"the shape '{shape}' of 'pareto' must be a number from 1 to 100, such as 1.8");
         // The shape is stored in thousandths.
-        span = new SpanDistribution(DistributionKind.Pareto, least, TimeSpan.Zero, (int)(value * 1000));
+        span = new SpanDistribution(DistributionKind.Pareto, min, TimeSpan.Zero, (int)(value * 1000));
         return null;
     }
 
-    private static string Usage(string name) => name switch
+    private static string DescribeArguments(string name) => name switch
     {
         "normal" => "a mean and a deviation: normal(5ms, 1ms)",
         "uniform" => "the least and the most: uniform(1ms, 5ms)",

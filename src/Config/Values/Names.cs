@@ -9,18 +9,18 @@ internal static class Names
     private static readonly string[] Selectors = ["any", "all", "one", "random", "minority", "majority", "dc", "owner"];
 
     /// <summary>The words that have a meaning in conditions or in YAML.</summary>
-    private static readonly string[] Words =
+    private static readonly string[] ReservedWords =
     [
         "and", "or", "not", "implies", "true", "false", "members", "stable", "yes", "no", "on", "off", "null", "none",
     ];
 
     /// <summary>Returns why the name is invalid, or null if it is valid.</summary>
-    public static string? Check(string name, string what)
+    public static string? Check(string name, string kindOfName)
     {
-        if (name.Length is 0 or > MaxLength) return $"the {what} must have 1 to {MaxLength} characters";
-        var fits = name.All(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-');
-        if (!fits || !char.IsAsciiLetterOrDigit(name[0]))
-            return $"'{name}' cannot be a {what}: use A-Z, a-z, 0-9, '.', '_' and '-', beginning with a letter or "
+        if (name.Length is 0 or > MaxLength) return $"the {kindOfName} must have 1 to {MaxLength} characters";
+        var hasValidCharacters = name.All(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-');
+        if (!hasValidCharacters || !char.IsAsciiLetterOrDigit(name[0]))
+            return $"'{name}' cannot be a {kindOfName}: use A-Z, a-z, 0-9, '.', '_' and '-', beginning with a letter or "
                 + "a digit";
         return null;
     }
@@ -29,18 +29,18 @@ internal static class Names
     /// Validates a name that conditions and steps can refer to. Such a name must also not be a reserved word or a
     /// number.
     /// </summary>
-    public static string? CheckReferable(string name, string what)
+    public static string? CheckReferable(string name, string kindOfName)
     {
-        if (Selectors.Concat(Words).Contains(name, StringComparer.OrdinalIgnoreCase))
-            return $"'{name}' has a meaning of its own and cannot be a {what}";
-        if (name.All(char.IsAsciiDigit) && name.Length > 0) return $"'{name}' is a number and cannot be a {what}";
-        return Check(name, what);
+        if (Selectors.Concat(ReservedWords).Contains(name, StringComparer.OrdinalIgnoreCase))
+            return $"'{name}' has a meaning of its own and cannot be a {kindOfName}";
+        if (name.All(char.IsAsciiDigit) && name.Length > 0) return $"'{name}' is a number and cannot be a {kindOfName}";
+        return Check(name, kindOfName);
     }
 
     /// <exception cref="ArgumentException">Two slices of a testbed declare the same name.</exception>
-    public static void ThrowIfDuplicate(string what, IEnumerable<string> names)
+    public static void ThrowIfDuplicate(string kindOfName, IEnumerable<string> names)
     {
         foreach (var name in names.CountBy(name => name).Where(name => name.Value > 1))
-            throw new ArgumentException($"two slices declare the {what} {name.Key}");
+            throw new ArgumentException($"two slices declare the {kindOfName} {name.Key}");
     }
 }

@@ -12,7 +12,7 @@ internal static class PartsText
     {
         probability = default;
         if (!text.EndsWith('%')) return $"'{text}' is not a share; write it in percent, such as 30%";
-        if (ReadPlain(text[..^1]) is not { } percent)
+        if (ParseUnsignedDecimal(text[..^1]) is not { } percent)
             return $"'{text}' is not a share; write a number before the %, such as 0.5%";
         if (percent > 100) return $"'{text}' is more than 100%";
         var millionths = percent * 10_000;
@@ -30,7 +30,7 @@ internal static class PartsText
         var number = text[..^3];
         var sign = number.StartsWith('-') ? -1 : 1;
         if (number.StartsWith('-') || number.StartsWith('+')) number = number[1..];
-        if (ReadPlain(number) is not { } value || value != decimal.Truncate(value))
+        if (ParseUnsignedDecimal(number) is not { } value || value != decimal.Truncate(value))
             return $"'{text}' is not a rate; write a whole number before ppm";
         if (value > MaxRatePpm) return $"'{text}' is more than a tenth; no clock that works is so wrong";
         ratePpm = sign * (int)value;
@@ -42,7 +42,7 @@ internal static class PartsText
     public static string WriteRate(int ratePpm) => ratePpm < 0 ? $"{ratePpm}ppm" : $"+{ratePpm}ppm";
 
     /// <summary>Parses digits with at most one decimal point between them. Returns null for any other text.</summary>
-    private static decimal? ReadPlain(string text)
+    private static decimal? ParseUnsignedDecimal(string text)
     {
         if (text.Length is 0 or > 12 || !char.IsAsciiDigit(text[0]) || !char.IsAsciiDigit(text[^1])) return null;
         var hasOtherCharacters = text.Any(each => each != '.' && !char.IsAsciiDigit(each));

@@ -18,29 +18,29 @@ public static partial class TimeText
     {
         span = default;
         if (text.Length == 0) return "a time is missing; write it with its unit, such as 30s";
-        if (text.Any(char.IsWhiteSpace)) return $"'{text}' has a space in it; write {Squeeze(text)}";
+        if (text.Any(char.IsWhiteSpace)) return $"'{text}' has a space in it; write {RemoveWhitespace(text)}";
         if (text[0] == 'P') return ReadIso(text, out span);
-        var total = 0m;
-        var at = 0;
-        while (at < text.Length)
+        var totalTicks = 0m;
+        var position = 0;
+        while (position < text.Length)
         {
-            var number = NumberLength(text, at);
-            if (number is 0 or > MaxNumberLength)
+            var numberLength = NumberLength(text, position);
+            if (numberLength is 0 or > MaxNumberLength)
                 return $"'{text}' is not a time; write a number and a unit, such as 500ms or 1m30s";
-            var unit = UnitLength(text, at + number);
-            if (unit == 0 && at + number < text.Length)
+            var unitLength = UnitLength(text, position + numberLength);
+            if (unitLength == 0 && position + numberLength < text.Length)
                 return $"'{text}' is not a time; write a number and a unit, such as 500ms or 1m30s";
-            if (unit == 0) return $"'{text}' lacks its unit; write {text}s or {text}ms (ns, us, ms, s, m, h, d)";
-            var unitText = text.Substring(at + number, unit);
+            if (unitLength == 0) return $"'{text}' lacks its unit; write {text}s or {text}ms (ns, us, ms, s, m, h, d)";
+            var unitText = text.Substring(position + numberLength, unitLength);
             if (TicksOf(unitText) is not { } ticks)
                 return $"'{unitText}' is not a unit of time; use ns, us, ms, s, m, h or d";
-            total += decimal.Parse(text.AsSpan(at, number)) * ticks;
-            if (total > Max.Ticks) return $"'{text}' is longer than 1000 days";
-            at += number + unit;
+            totalTicks += decimal.Parse(text.AsSpan(position, numberLength)) * ticks;
+            if (totalTicks > Max.Ticks) return $"'{text}' is longer than 1000 days";
+            position += numberLength + unitLength;
         }
 
-        if (total != decimal.Truncate(total)) return $"'{text}' is finer than a clock tick of 100ns";
-        span = new TimeSpan((long)total);
+        if (totalTicks != decimal.Truncate(totalTicks)) return $"'{text}' is finer than a clock tick of 100ns";
+        span = new TimeSpan((long)totalTicks);
         return null;
     }
 
@@ -48,9 +48,9 @@ public static partial class TimeText
     public static string? ReadSigned(string text, out TimeSpan span)
     {
         var signed = text.StartsWith('+') || text.StartsWith('-');
-        var wrong = Read(signed ? text[1..] : text, out span);
-        if (wrong is null && text.StartsWith('-')) span = -span;
-        return wrong;
+        var error = Read(signed ? text[1..] : text, out span);
+        if (error is null && text.StartsWith('-')) span = -span;
+        return error;
     }
 
     /// <summary>Formats a duration in the syntax of a scenario.</summary>
@@ -66,7 +66,7 @@ public static partial class TimeText
     private static string? ReadIso(string text, out TimeSpan span)
     {
         span = default;
-        if (!Iso().IsMatch(text))
+        if (!IsoDurationPattern().IsMatch(text))
         {
             // Before the 'T', an 'M' means months. After it, minutes.
             var hasMonthsOrYears = text.Split('T')[0].AsSpan().ContainsAny('Y', 'M');
@@ -76,15 +76,15 @@ public static partial class TimeText
         }
 
         // Convert P1DT12H to 1d12h and parse that. An error message must still quote the original text.
-        var plain = text[1..].Replace("T", "", StringComparison.Ordinal).ToLowerInvariant();
-        return Read(plain, out span)?.Replace($"'{plain}'", $"'{text}'", StringComparison.Ordinal);
+        var converted = text[1..].Replace("T", "", StringComparison.Ordinal).ToLowerInvariant();
+        return Read(converted, out span)?.Replace($"'{converted}'", $"'{text}'", StringComparison.Ordinal);
     }
 
     /// <summary>
     /// Matches an ISO 8601 duration without years and months. Each <c>(?=.)</c> demands that something follows.
     /// </summary>
     [GeneratedRegex(@"^P(?=.)(\d+W)?(\d+D)?(T(?=.)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?$")]
-    private static partial Regex Iso();
+    private static partial Regex IsoDurationPattern();
 
     private static decimal? TicksOf(string unit) => unit switch
     {
@@ -101,13 +101,14 @@ public static partial class TimeText
 
     private static int NumberLength(string text, int from)
     {
-        var at = Digits(text, from);
-        if (at == from) return 0;
-        if (at < text.Length - 1 && text[at] == '.' && char.IsAsciiDigit(text[at + 1])) at = Digits(text, at + 1);
-        return at - from;
+        var position = SkipDigits(text, from);
+        if (position == from) return 0;
+        if (position < text.Length - 1 && text[position] == '.' && char.IsAsciiDigit(text[position + 1]))
+            position = SkipDigits(text, position + 1);
+        return position - from;
     }
 
-    private static int Digits(string text, int from)
+    private static int SkipDigits(string text, int from)
     {
         while (from < text.Length && char.IsAsciiDigit(text[from])) from++;
         return from;
@@ -115,10 +116,10 @@ public static partial class TimeText
 
     private static int UnitLength(string text, int from)
     {
-        var at = from;
-        while (at < text.Length && char.IsLetter(text[at])) at++;
-        return at - from;
+        var position = from;
+        while (position < text.Length && char.IsLetter(text[position])) position++;
+        return position - from;
     }
 
-    private static string Squeeze(string text) => string.Concat(text.Where(each => !char.IsWhiteSpace(each)));
+    private static string RemoveWhitespace(string text) => string.Concat(text.Where(each => !char.IsWhiteSpace(each)));
 }

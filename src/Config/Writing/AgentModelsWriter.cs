@@ -8,13 +8,13 @@ public static class AgentModelsWriter
 {
     /// <returns>The YAML text, or an empty string if there are no models.</returns>
     public static string Write(AgentModels models) =>
-        Tree(models) is { } tree ? YamlWriter.Write(new MappingBuilder().Add("agents", tree).Mapping) : "";
+        BuildTree(models) is { } tree ? YamlWriter.Write(new MappingBuilder().Add("agents", tree).Mapping) : "";
 
-    internal static YamlSequence? Tree(AgentModels models) => models.All.Count == 0
+    internal static YamlSequence? BuildTree(AgentModels models) => models.All.Count == 0
         ? null
-        : new YamlSequence(Place: default, [.. models.All.Select(each => Tree(each.Key, each.Value))]);
+        : new YamlSequence(Place: default, [.. models.All.Select(each => BuildTree(each.Key, each.Value))]);
 
-    private static YamlMapping Tree(string agent, AgentModel model) => new MappingBuilder()
+    private static YamlMapping BuildTree(string agent, AgentModel model) => new MappingBuilder()
         .Add("agent", agent)
         .AddSpan("start", model.Start)
         .AddSpan("stop", model.Stop)

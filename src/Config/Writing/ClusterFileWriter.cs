@@ -7,14 +7,14 @@ public static class ClusterFileWriter
 {
     /// <param name="keyFile">The file with the key that the nodes share.</param>
     public static string Write(ClusterConfiguration cluster, string keyFile) =>
-        YamlWriter.Write(Tree(cluster, keyFile));
+        YamlWriter.Write(BuildTree(cluster, keyFile));
 
-    internal static YamlMapping Tree(ClusterConfiguration cluster, string keyFile)
+    internal static YamlMapping BuildTree(ClusterConfiguration cluster, string keyFile)
     {
-        var text = new MappingBuilder().Add("name", cluster.Name).Add("key-file", keyFile);
-        foreach (var (key, value) in ClusterWriter.Tree(cluster).Entries)
+        var builder = new MappingBuilder().Add("name", cluster.Name).Add("key-file", keyFile);
+        foreach (var (key, value) in ClusterWriter.BuildTree(cluster).Entries)
             if (key.Value != "name")
-                text.Add(key.Value, value);
-        return text.Mapping;
+                builder.Add(key.Value, value);
+        return builder.Mapping;
     }
 }

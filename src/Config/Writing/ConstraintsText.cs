@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class ConstraintsText
 {
-    public static IReadOnlyList<YamlNode> Of(ClusterConfiguration cluster) =>
+    public static IReadOnlyList<YamlNode> WriteAll(ClusterConfiguration cluster) =>
     [
         .. cluster.Locations.Select(Write), .. cluster.Tickets.Select(Write), .. cluster.Colocations.Select(Write),
         .. cluster.Orders.Select(Write),
@@ -18,10 +18,11 @@ internal static class ConstraintsText
 
     private static YamlMapping Write(LocationConstraint location)
     {
-        var text = new MappingBuilder().Add("location", location.Id);
-        if (location.Rules is [{ ScoreAttribute: { } attribute }]) text.Add("score-attribute", attribute);
-        else text.Add("score", ScoreText.Write(location.Rules is [var rule] ? rule.Score : location.Score));
-        return text.AddUnless(location.Discovery == LocationConstraint.Always, "resource-discovery", location.Discovery)
+        var builder = new MappingBuilder().Add("location", location.Id);
+        if (location.Rules is [{ ScoreAttribute: { } attribute }]) builder.Add("score-attribute", attribute);
+        else builder.Add("score", ScoreText.Write(location.Rules is [var rule] ? rule.Score : location.Score));
+        return builder.AddUnless(
+            location.Discovery == LocationConstraint.Always, "resource-discovery", location.Discovery)
             .Mapping;
     }
 

@@ -11,14 +11,14 @@ public static class DeviceModelsWriter
         var devices = models.All.Select(each =>
         {
             var device = new MappingBuilder().Add("agent", each.Key);
-            return Add(device, each.Value).Mapping;
+            return AddModel(device, each.Value).Mapping;
         });
         var root = new MappingBuilder().Add("devices", new YamlSequence(Place: default, [.. devices]));
         return YamlWriter.Write(root.Mapping);
     }
 
     /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>
-    internal static MappingBuilder Add(MappingBuilder device, DeviceModel model) => device
+    internal static MappingBuilder AddModel(MappingBuilder device, DeviceModel model) => device
         .AddSpan("off-takes", model.OffTakes == FencingReader.DefaultModel.OffTakes ? null : model.OffTakes)
         .AddSpan("status-takes", model.StatusTakes)
         .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails);

@@ -33,7 +33,7 @@ internal sealed class AliasFolding
 
     private YamlMapping FoldEntries(YamlMapping mapping)
     {
-        var entries = WithMerge(mapping) ?? mapping.Entries;
+        var entries = TryRestoreMerge(mapping) ?? mapping.Entries;
         var folded = entries.Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) });
         return mapping with { Entries = [.. folded] };
     }
@@ -42,35 +42,37 @@ internal sealed class AliasFolding
     /// Returns the entries with the merge key restored, in text order and with new entries last. Returns null if there
     /// is no merge, or if it would now give other keys or another order.
     /// </summary>
-    private List<YamlEntry>? WithMerge(YamlMapping mapping)
+    private List<YamlEntry>? TryRestoreMerge(YamlMapping mapping)
     {
         if (mapping.Merge is not { } merge) return null;
-        var sources = Current(merge.Value);
+        var sources = ResolveMergeSources(merge.Value);
         if (MergeKey.EntriesOf(sources) is not { } merged) return null;
-        var offered = merged.ToDictionary(each => each.Key.Value, each => each.Value);
+        var mergedValues = merged.ToDictionary(each => each.Key.Value, each => each.Value);
         // Write the mapping's own entries and the merge key. A merged entry is written only if the merge no longer
         // gives its value. It then counts as new: like any new entry it has the default place, and is sorted last.
-        List<YamlEntry> written =
+        List<YamlEntry> entriesToWrite =
         [
             .. from entry in mapping.Entries.Append(merge with { Value = sources })
-               where !entry.IsMerged || offered.GetValueOrDefault(entry.Key.Value)?.ContentEquals(entry.Value) != true
+               where !entry.IsMerged
+                   || mergedValues.GetValueOrDefault(entry.Key.Value)?.ContentEquals(entry.Value) != true
                let place = entry.IsMerged ? default : entry.Key.Place
                orderby place == default, place.Line, place.Column
                select entry,
         ];
         // Check that reading these entries back gives the same keys in the same order.
-        var keys = written.SelectMany(each => each.Key.IsMergeKey ? merged : [each]).Select(each => each.Key.Value);
-        return keys.Distinct().SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? written : null;
+        var keys =
+            entriesToWrite.SelectMany(each => each.Key.IsMergeKey ? merged : [each]).Select(each => each.Key.Value);
+        return keys.Distinct().SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? entriesToWrite : null;
     }
 
     /// <summary>
     /// Returns the sources of a merge as they are after the edit. A deleted source becomes an empty scalar.
     /// </summary>
-    private YamlNode Current(YamlNode source) => source switch
+    private YamlNode ResolveMergeSources(YamlNode source) => source switch
     {
         { Alias: { } name } =>
             _anchors.GetValueOrDefault(name, MappingBuilder.Word("")) with { Place = source.Place, Alias = name },
-        YamlSequence list => list with { Items = [.. list.Items.Select(Current)] },
+        YamlSequence list => list with { Items = [.. list.Items.Select(ResolveMergeSources)] },
         _ => source,
     };
 }

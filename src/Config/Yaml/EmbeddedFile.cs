@@ -3,9 +3,9 @@ namespace Ocf.Scenarios;
 /// <summary>Reads the files that the build embeds in the assembly as manifest resources.</summary>
 internal static class EmbeddedFile
 {
-    public static string Schema => Text("ocf-scenario-1.schema.json");
+    public static string Schema => ReadText("ocf-scenario-1.schema.json");
 
-    private static string Text(string name)
+    private static string ReadText(string name)
     {
         using var stream = typeof(EmbeddedFile).Assembly.GetManifestResourceStream(name)
             ?? throw new InvalidOperationException($"{name} is not part of the program");
@@ -18,7 +18,7 @@ internal static class EmbeddedFile
     public static T Read<T>(string name, Func<string, string, ReadResult<T>> read)
         where T : class
     {
-        var result = read(Text(name), name);
+        var result = read(ReadText(name), name);
         return result.Value ?? throw new InvalidOperationException(string.Join("; ", result.Diagnostics));
     }
 }

@@ -10,10 +10,10 @@ internal static class FileReader
         where T : class
     {
         if (bytes.Length > SourceText.MaxBytes)
-            return Refuse<T>(fileName, Codes.TooLarge, "the file is larger than 4 MiB");
+            return CreateErrorResult<T>(fileName, Codes.TooLarge, "the file is larger than 4 MiB");
         var text = SourceText.TryDecode(bytes, out var badByte);
         return text is null
-            ? Refuse<T>(fileName, Codes.NotText, $"the file is not UTF-8 text: see byte {badByte}")
+            ? CreateErrorResult<T>(fileName, Codes.NotText, $"the file is not UTF-8 text: see byte {badByte}")
             : Read(text, fileName, read);
     }
 
@@ -27,7 +27,7 @@ internal static class FileReader
         return new ReadResult<T>(diagnostics.HasErrors ? null : value, diagnostics.Report());
     }
 
-    private static ReadResult<T> Refuse<T>(string fileName, string code, string message)
+    private static ReadResult<T> CreateErrorResult<T>(string fileName, string code, string message)
         where T : class => new(
             null,
             [new Diagnostic(fileName, Line: 1, Column: 1, Length: 1, Severity.Error, code, message, SourceLine: "")]);

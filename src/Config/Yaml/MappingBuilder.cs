@@ -29,7 +29,7 @@ internal sealed class MappingBuilder
         return this;
     }
 
-    public MappingBuilder AddUnless(bool defaultValue, string key, string text) => defaultValue ? this : Add(key, text);
+    public MappingBuilder AddUnless(bool isDefault, string key, string text) => isDefault ? this : Add(key, text);
 
     public MappingBuilder AddUnlessEmpty(string key, MappingBuilder value) =>
         value.IsEmpty ? this : Add(key, value.Mapping);

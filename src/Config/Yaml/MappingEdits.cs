@@ -15,14 +15,14 @@ internal static class MappingEdits
     }
 
     /// <summary>
-    /// Sets a value in the nested mapping under <paramref name="inside"/>. An empty value removes the key, and removing
-    /// the last key removes that mapping.
+    /// Sets a value in the nested mapping under <paramref name="sectionKey"/>. An empty value removes the key, and
+    /// removing the last key removes that mapping.
     /// </summary>
-    public static YamlMapping Put(this YamlMapping mapping, string inside, string key, string value)
+    public static YamlMapping Put(this YamlMapping mapping, string sectionKey, string key, string value)
     {
-        var inner = mapping.Find(inside) as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
-        inner = inner.Put(key, value == "" ? null : MappingBuilder.Word(value));
-        return mapping.Put(inside, inner.Entries.Count == 0 ? null : inner);
+        var section = mapping.Find(sectionKey) as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
+        section = section.Put(key, value == "" ? null : MappingBuilder.Word(value));
+        return mapping.Put(sectionKey, section.Entries.Count == 0 ? null : section);
     }
 
     /// <summary>Replaces the items of a list. An empty list removes the key.</summary>

@@ -6,8 +6,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class MappingReader(YamlMapping mapping, string where, Diagnostics diagnostics)
 {
-    private readonly SortedSet<string> _known = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _later = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _knownKeys = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _unsupportedKeys = new(StringComparer.Ordinal);
 
     public YamlMapping Mapping => mapping;
 
@@ -16,11 +16,11 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
 
     public YamlNode? Get(string key)
     {
-        _known.Add(key);
+        _knownKeys.Add(key);
         return mapping.Find(key);
     }
 
-    public void Ignore(string key) => _known.Add(key);
+    public void Ignore(string key) => _knownKeys.Add(key);
 
     public YamlNode? Require(string key)
     {
@@ -34,28 +34,28 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
     /// </summary>
     public void MarkUnsupported(params ReadOnlySpan<string> keys)
     {
-        foreach (var key in keys) _later.Add(key);
+        foreach (var key in keys) _unsupportedKeys.Add(key);
     }
 
     /// <summary>Reports every key that was not requested. Returns true if there was none.</summary>
     public bool Finish()
     {
-        var complete = true;
+        var areAllKnown = true;
         foreach (var (key, _) in mapping.Entries)
         {
-            if (_known.Contains(key.Value)) continue;
-            complete = false;
-            if (_later.Contains(key.Value))
+            if (_knownKeys.Contains(key.Value)) continue;
+            areAllKnown = false;
+            if (_unsupportedKeys.Contains(key.Value))
             {
                 diagnostics.Error(key.Place, Codes.NotSupportedYet, $"'{key.Value}' in {where} is not supported yet");
             }
             else
             {
-                var hint = Synonyms.For(key.Value) ?? Suggestion.For(key.Value, _known);
+                var hint = Synonyms.For(key.Value) ?? Suggestion.For(key.Value, _knownKeys);
                 diagnostics.Error(key.Place, Codes.UnknownKey, $"unknown key '{key.Value}' in " + $"{where}.{hint}");
             }
         }
 
-        return complete;
+        return areAllKnown;
     }
 }

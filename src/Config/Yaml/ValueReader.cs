@@ -31,10 +31,10 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     /// <summary>
     /// Returns a reader for a mapping that has an id, which messages then use: <c>resource 'vip'</c>.
     /// </summary>
-    public MappingReader? Named(YamlNode? node, string what)
+    public MappingReader? MappingWithId(YamlNode? node, string kindOfItem)
     {
         var id = (node as YamlMapping)?.Find("id") as YamlScalar;
-        return Mapping(node, id is null ? $"a {what}" : $"{what} '{id.Value}'");
+        return Mapping(node, id is null ? $"a {kindOfItem}" : $"{kindOfItem} '{id.Value}'");
     }
 
     public IReadOnlyList<YamlNode> List(YamlNode? node, string where)
@@ -59,10 +59,10 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public TimeSpan Time(YamlNode? node, string where, TimeSpan otherwise, bool zeroAllowed = false)
     {
         if (Scalar(node, where) is not { } scalar) return otherwise;
-        var negative = scalar.Value.StartsWith('-');
-        var wrong = TimeText.Read(negative ? scalar.Value[1..] : scalar.Value, out var span);
-        if (wrong is not null) diagnostics.Error(scalar.Place, Codes.BadTime, wrong);
-        else if (negative) diagnostics.Error(scalar.Place, Codes.OutOfBounds, $"{where} must not be negative");
+        var isNegative = scalar.Value.StartsWith('-');
+        var error = TimeText.Read(isNegative ? scalar.Value[1..] : scalar.Value, out var span);
+        if (error is not null) diagnostics.Error(scalar.Place, Codes.BadTime, error);
+        else if (isNegative) diagnostics.Error(scalar.Place, Codes.OutOfBounds, $"{where} must not be negative");
         else if (span == TimeSpan.Zero && !zeroAllowed)
             diagnostics.Error(scalar.Place, Codes.OutOfBounds, $"{where} must be longer than zero");
         else return span;
@@ -72,8 +72,8 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public TimeSpan SignedTime(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return TimeSpan.Zero;
-        if (TimeText.ReadSigned(scalar.Value, out var span) is not { } wrong) return span;
-        diagnostics.Error(scalar.Place, Codes.BadTime, wrong);
+        if (TimeText.ReadSigned(scalar.Value, out var span) is not { } error) return span;
+        diagnostics.Error(scalar.Place, Codes.BadTime, error);
         return TimeSpan.Zero;
     }
 
@@ -87,16 +87,16 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
             return null;
         }
 
-        if (DistributionText.Read(scalar.Value, out var span) is not { } wrong) return span;
-        diagnostics.Error(scalar.Place, wrong.Code, wrong.Message);
+        if (DistributionText.Read(scalar.Value, out var span) is not { } error) return span;
+        diagnostics.Error(scalar.Place, error.Code, error.Message);
         return null;
     }
 
     public Probability? Percent(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return null;
-        if (PartsText.ReadPercent(scalar.Value, out var probability) is not { } wrong) return probability;
-        diagnostics.Error(scalar.Place, Codes.BadPercent, wrong);
+        if (PartsText.ReadPercent(scalar.Value, out var probability) is not { } error) return probability;
+        diagnostics.Error(scalar.Place, Codes.BadPercent, error);
         return null;
     }
 
@@ -104,8 +104,8 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public long? Size(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return null;
-        if (AmountText.ReadSize(scalar.Value, out var bytes) is not { } wrong) return bytes;
-        diagnostics.Error(scalar.Place, Codes.BadNumber, wrong);
+        if (AmountText.ReadSize(scalar.Value, out var bytes) is not { } error) return bytes;
+        diagnostics.Error(scalar.Place, Codes.BadNumber, error);
         return null;
     }
 
@@ -113,8 +113,8 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public long? Rate(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return null;
-        if (AmountText.ReadRate(scalar.Value, out var rate) is not { } wrong) return rate;
-        diagnostics.Error(scalar.Place, Codes.BadNumber, wrong);
+        if (AmountText.ReadRate(scalar.Value, out var rate) is not { } error) return rate;
+        diagnostics.Error(scalar.Place, Codes.BadNumber, error);
         return null;
     }
 
@@ -122,8 +122,8 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public int RatePpm(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return 0;
-        if (PartsText.ReadRate(scalar.Value, out var rate) is not { } wrong) return rate;
-        diagnostics.Error(scalar.Place, Codes.BadNumber, wrong);
+        if (PartsText.ReadRate(scalar.Value, out var rate) is not { } error) return rate;
+        diagnostics.Error(scalar.Place, Codes.BadNumber, error);
         return 0;
     }
 
@@ -170,9 +170,9 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     /// <summary>
     /// Reports an error and returns true if the node is one of the words that this version does not support yet.
     /// </summary>
-    public bool RejectUnsupported(YamlNode? node, string where, params ReadOnlySpan<string> later)
+    public bool RejectUnsupported(YamlNode? node, string where, params ReadOnlySpan<string> unsupportedWords)
     {
-        if (node is not YamlScalar scalar || !later.Contains(scalar.Value)) return false;
+        if (node is not YamlScalar scalar || !unsupportedWords.Contains(scalar.Value)) return false;
         diagnostics.Error(scalar.Place, Codes.NotSupportedYet, $"'{scalar.Value}' as {where} is not supported yet");
         return true;
     }

@@ -54,7 +54,7 @@ internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : Yam
     /// Returns the position of a part of the value. Returns the position of the whole scalar if it spans lines or has
     /// escapes.
     /// </summary>
-    public Place Inside(int offset, int length, SourceText source)
+    public Place GetPlaceOfSubstring(int offset, int length, SourceText source)
     {
         // A quoted value begins one column later, after its opening quote.
         var column = Place.Column + (IsPlain ? 0 : 1);

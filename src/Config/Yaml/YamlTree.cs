@@ -20,8 +20,8 @@ internal sealed class YamlTree
     private readonly Diagnostics _diagnostics;
     private readonly IParser _parser;
     private readonly SortedDictionary<string, YamlNode> _anchors = new(StringComparer.Ordinal);
-    private int _nodes;
-    private int _length;
+    private int _nodeCount;
+    private int _expandedLength;
 
     /// <summary>Whether an alias lacked its anchor. The tree then has a placeholder, and is not returned.</summary>
     private bool _hasUnknownAlias;
@@ -52,10 +52,11 @@ internal sealed class YamlTree
             // The library counts lines from 0. Look for common mistakes first, because its messages do not name them.
             if (FindTab(e.Start.Line + 1, source) is { } tab)
                 diagnostics.Error(tab, Codes.Syntax, "a tab stands before the text; YAML is indented with spaces only");
-            else if (FindPasted(e.Start.Line + 1, source) is var (place, message))
+            else if (FindPastingArtifact(e.Start.Line + 1, source) is var (place, message))
                 diagnostics.Error(place, Codes.Syntax, message);
             else
-                diagnostics.Error(PlaceOf(e.Start, e.Start), Codes.Syntax, $"this is not YAML: {PlainText(e.Message)}");
+                diagnostics.Error(
+                    PlaceOf(e.Start, e.Start), Codes.Syntax, $"this is not YAML: {CleanUpMessage(e.Message)}");
         }
         catch (TreeLimitException e)
         {
@@ -73,7 +74,7 @@ internal sealed class YamlTree
 
     private YamlNode? ReadStream()
     {
-        Next<StreamStart>();
+        Expect<StreamStart>();
         _parser.MoveNext();
         if (_parser.Current is not DocumentStart)
         {
@@ -84,7 +85,7 @@ internal sealed class YamlTree
         _parser.MoveNext();
         var root = ReadNode(0);
         if (_hasUnknownAlias) return null;
-        Next<DocumentEnd>();
+        Expect<DocumentEnd>();
         _parser.MoveNext();
         if (_parser.Current is DocumentStart second)
             _diagnostics.Error(
@@ -98,8 +99,8 @@ internal sealed class YamlTree
     {
         var current = _parser.Current;
         var place = PlaceOf(current);
-        if (current is AnchorAlias alias) return Expand(alias.Value, place, depth);
-        Count(place, depth, (current as Scalar)?.Value);
+        if (current is AnchorAlias alias) return ExpandAlias(alias.Value, place, depth);
+        CountNode(place, depth, (current as Scalar)?.Value);
         if (current is NodeEvent { Tag.Length: > 0 })
             _diagnostics.Error(place, Codes.Alias, "tags (words that begin with '!') are not supported: leave it out");
         YamlNode node = current switch
@@ -119,7 +120,7 @@ internal sealed class YamlTree
         return node;
     }
 
-    private YamlNode Expand(string name, Place place, int depth)
+    private YamlNode ExpandAlias(string name, Place place, int depth)
     {
         if (_anchors.TryGetValue(name, out var node))
         {
@@ -139,24 +140,24 @@ internal sealed class YamlTree
     /// </summary>
     private void CountCopy(YamlNode node, Place place, int depth)
     {
-        Count(place, depth, (node as YamlScalar)?.Value);
+        CountNode(place, depth, (node as YamlScalar)?.Value);
         foreach (var item in (node as YamlSequence)?.Items ?? []) CountCopy(item, place, depth + 1);
         foreach (var (key, value) in (node as YamlMapping)?.Entries ?? [])
         {
-            Count(place, depth + 1, key.Value);
+            CountNode(place, depth + 1, key.Value);
             CountCopy(value, place, depth + 1);
         }
     }
 
     /// <summary>Counts a node against the limits of depth, number and length, and throws if one is exceeded.</summary>
-    private void Count(Place place, int depth, string? text)
+    private void CountNode(Place place, int depth, string? text)
     {
         if (depth > MaxDepth) throw new TreeLimitException(place, $"this is nested deeper than {MaxDepth} levels");
-        _nodes++;
-        if (_nodes > MaxNodes)
+        _nodeCount++;
+        if (_nodeCount > MaxNodes)
             throw new TreeLimitException(place, "the file has more than 1,000,000 keys and values, aliases expanded");
-        _length += text?.Length ?? 0;
-        if (_length > MaxExpandedLength)
+        _expandedLength += text?.Length ?? 0;
+        if (_expandedLength > MaxExpandedLength)
             throw new TreeLimitException(place, "the aliases of the file expand to more than 16 MiB");
     }
 
@@ -170,7 +171,7 @@ internal sealed class YamlTree
     private YamlMapping ReadMapping(Place place, int depth)
     {
         var entries = new List<YamlEntry>();
-        var lines = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        var lineByKey = new SortedDictionary<string, int>(StringComparer.Ordinal);
         for (_parser.MoveNext(); _parser.Current is not MappingEnd; _parser.MoveNext())
         {
             var key = ReadNode(depth + 1);
@@ -178,12 +179,12 @@ internal sealed class YamlTree
             var value = ReadNode(depth + 1);
             if (key is not YamlScalar scalar)
                 _diagnostics.Error(key.Place, Codes.WrongType, $"a key must be a word, not {key.Kind}");
-            else if (lines.TryGetValue(scalar.Value, out var line))
+            else if (lineByKey.TryGetValue(scalar.Value, out var line))
                 _diagnostics.Error(
                     scalar.Place, Codes.DuplicateKey, $"key '{scalar.Value}' stands here twice, first in line {line}");
             else
             {
-                lines.Add(scalar.Value, scalar.Place.Line);
+                lineByKey.Add(scalar.Value, scalar.Place.Line);
                 entries.Add(new YamlEntry(scalar, value));
             }
         }
@@ -191,7 +192,7 @@ internal sealed class YamlTree
         return MergeKey.Resolve(new YamlMapping(place, entries), _diagnostics);
     }
 
-    private void Next<T>()
+    private void Expect<T>()
         where T : ParsingEvent
     {
         if (!_parser.MoveNext() || _parser.Current is not T)
@@ -202,16 +203,16 @@ internal sealed class YamlTree
     /// Looks for a tab in the indentation of the line with the parser's error, or of the next line with text. The
     /// parser reports a tab at the end of the text that precedes it.
     /// </summary>
-    private static Place? FindTab(int complaint, SourceText source)
+    private static Place? FindTab(int errorLine, SourceText source)
     {
-        for (var line = complaint; line <= source.LineCount; line++)
+        for (var line = errorLine; line <= source.LineCount; line++)
         {
             var text = source.Line(line);
             var indentation = text.Length - text.TrimStart().Length;
             if (indentation == text.Length) continue;
             var tab = text.IndexOf('\t', 0, indentation);
             if (tab >= 0) return new Place(line, tab + 1, Length: 1);
-            if (line > complaint) return null;
+            if (line > errorLine) return null;
         }
 
         return null;
@@ -220,22 +221,23 @@ internal sealed class YamlTree
     /// <summary>
     /// Looks for leftovers of pasting from a web page, in the line with the parser's error or the one before it.
     /// </summary>
-    private static (Place, string)? FindPasted(int complaint, SourceText source)
+    private static (Place, string)? FindPastingArtifact(int errorLine, SourceText source)
     {
-        for (var line = complaint - 1; line <= complaint; line++)
+        for (var line = errorLine - 1; line <= errorLine; line++)
         {
             var text = source.Line(line);
             if (text.StartsWith("```", StringComparison.Ordinal))
                 return (new Place(line, Column: 1, Length: 3), "this is a code fence of Markdown; remove the line");
-            var at = text.IndexOf('\u00a0');
-            if (at >= 0) return (new Place(line, at + 1, Length: 1), "this is a no-break space; write a plain one");
+            var index = text.IndexOf('\u00a0');
+            if (index >= 0)
+                return (new Place(line, index + 1, Length: 1), "this is a no-break space; write a plain one");
         }
 
         return null;
     }
 
-    private static Place PlaceOf(ParsingEvent? happened) =>
-        happened is null ? new Place(Line: 1, Column: 1, Length: 1) : PlaceOf(happened.Start, happened.End);
+    private static Place PlaceOf(ParsingEvent? parsingEvent) =>
+        parsingEvent is null ? new Place(Line: 1, Column: 1, Length: 1) : PlaceOf(parsingEvent.Start, parsingEvent.End);
 
     private static Place PlaceOf(Mark start, Mark end)
     {
@@ -246,7 +248,7 @@ internal sealed class YamlTree
     /// <summary>
     /// Strips the position from the library's message, because the diagnostic already shows it, counted from 1.
     /// </summary>
-    private static string PlainText(string message)
+    private static string CleanUpMessage(string message)
     {
         var end = message.StartsWith('(') ? message.IndexOf("): ", StringComparison.Ordinal) : -1;
         var text = end < 0 ? message : message[(end + 3)..];

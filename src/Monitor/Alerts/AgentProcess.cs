@@ -21,38 +21,39 @@ internal static class AgentProcess
         // An exec that hangs on a lost file system would block this thread, so nice performs it, without changing the
         // priority. A shell cannot serve that purpose, because it would drop variables whose names it cannot use.
         var launch = new Launch("/usr/bin/nice", ["-n", "0", .. command], variables);
-        var process = ChildProcess.Detached(launch, out var standardOutput, out var errors);
-        using var reading = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
-        var output = Task.WhenAll(ReadAsync(new(standardOutput), reading.Token), ReadAsync(new(errors), reading.Token));
+        var process = ChildProcess.StartDetached(launch, out var standardOutput, out var errors);
+        using var readCancellation = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
+        var output = Task.WhenAll(
+            ReadAsync(new(standardOutput), readCancellation.Token), ReadAsync(new(errors), readCancellation.Token));
         try
         {
             var code = await process.WaitAsync(kill);
-            reading.CancelAfter(OutputTimeout);
+            readCancellation.CancelAfter(OutputTimeout);
             return (code, string.Concat(await output));
         }
         catch (OperationCanceledException)
         {
             process.Kill();
-            await reading.CancelAsync();
+            await readCancellation.CancelAsync();
             return (null, string.Concat(await output));
         }
     }
 
     private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken end)
     {
-        var kept = new StringBuilder();
-        var block = new char[MaxOutput];
+        var text = new StringBuilder();
+        var buffer = new char[MaxOutput];
         try
         {
             using (pipe)
-                while (await pipe.ReadAsync(block, end) is > 0 and var count)
-                    kept.Append(block, 0, Math.Min(count, MaxOutput - kept.Length));
+                while (await pipe.ReadAsync(buffer, end) is > 0 and var count)
+                    text.Append(buffer, 0, Math.Min(count, MaxOutput - text.Length));
         }
         catch (OperationCanceledException)
         {
             // Return what has been read so far.
         }
 
-        return kept.ToString();
+        return text.ToString();
     }
 }

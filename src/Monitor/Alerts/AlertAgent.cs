@@ -11,8 +11,8 @@ internal sealed record PendingAlert(
     long Sequence, long Position, DateTimeOffset Time, IReadOnlyDictionary<string, object> Variables);
 
 /// <summary>Calls alert agents with the environment that Pacemaker documents.</summary>
-/// <param name="tools">The folder of the commands that agents call.</param>
-internal sealed class AlertAgent(string tools, string? socket, TimeProvider time)
+/// <param name="toolsDirectory">The folder of the commands that agents call.</param>
+internal sealed class AlertAgent(string toolsDirectory, string? socket, TimeProvider time)
 {
     /// <summary>
     /// The Pacemaker version reported to agents. Ocf's replacements for Pacemaker's tools report the same one.
@@ -20,16 +20,16 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     private const string Version = "2.1.5";
 
     private const int MaxFileBytes = 64 << 10;
-    private const int MaxShown = 300;
+    private const int MaxOutputLength = 300;
 
     /// <summary>The minimum length of a value to redact. A shorter one would match unrelated text.</summary>
-    private const int MinRedacted = 4;
+    private const int MinRedactedLength = 4;
 
     /// <summary>
     /// A minimal <c>crm_attribute</c> that only returns the cluster's name, which the mail agent asks for. Ocf's full
     /// replacement needs an administrator's rights.
     /// </summary>
-    private const string CrmAttribute = """
+    private const string CrmAttributeScript = """
         #!/bin/sh
         case " $* " in
             *" -v"* | *" --update"* | *" -D "* | *" --delete "*) ;;
@@ -47,38 +47,40 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
 
     public void InstallTools()
     {
-        var path = Path.Combine(Directory.CreateDirectory(tools).FullName, "crm_attribute");
-        if (!File.Exists(path) || File.ReadAllText(path) != CrmAttribute) File.WriteAllText(path, CrmAttribute);
+        var path = Path.Combine(Directory.CreateDirectory(toolsDirectory).FullName, "crm_attribute");
+        if (!File.Exists(path) || File.ReadAllText(path) != CrmAttributeScript)
+            File.WriteAllText(path, CrmAttributeScript);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
     public async Task<AlertResult> CallAsync(
-        AlertsAssigned node, AlertTarget target, PendingAlert alert, CancellationToken kill)
+        AlertsAssigned assignment, AlertTarget target, PendingAlert alert, CancellationToken kill)
     {
         using var timeout = new CancellationTokenSource(target.Timeout, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(kill, timeout.Token);
+        using var killOrTimeout = CancellationTokenSource.CreateLinkedTokenSource(kill, timeout.Token);
         try
         {
-            var parameters = await Task.Run(() => ReadParameters(target), end.Token).WaitAsync(end.Token);
-            var environment = EnvironmentOf(node, target, alert, parameters);
-            string[] date =
+            var parameters =
+                await Task.Run(() => ReadParameters(target), killOrTimeout.Token).WaitAsync(killOrTimeout.Token);
+            var environment = BuildEnvironment(assignment, target, alert, parameters);
+            string[] dateCommand =
             [
                 "/bin/date", $"--date=@{alert.Time.ToUnixTimeSeconds()}.{alert.Time:fff}", $"+{target.TimestampFormat}",
             ];
             // The timestamp format is one of date(1), so that program formats it.
-            var timestamp = await AgentProcess.RunAsync(date, environment, time, end.Token);
-            end.Token.ThrowIfCancellationRequested();
-            Set(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
-            var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, end.Token);
+            var timestamp = await AgentProcess.RunAsync(dateCommand, environment, time, killOrTimeout.Token);
+            killOrTimeout.Token.ThrowIfCancellationRequested();
+            SetAlertVariable(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
+            var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, killOrTimeout.Token);
             if (code is null) kill.ThrowIfCancellationRequested();
             // A recipient that is a URL may contain a secret, so it is redacted too.
             var url = target.Recipient is { } recipient && recipient.Contains("://") ? recipient : "";
-            return new(target.Name, FaultOf(code, target), Redact(output, [url, .. parameters.Values]));
+            return new(target.Name, DescribeExitCode(code, target), Redact(output, [url, .. parameters.Values]));
         }
         catch (OperationCanceledException) when (!kill.IsCancellationRequested)
         {
-            return new(target.Name, FaultOf(code: null, target));
+            return new(target.Name, DescribeExitCode(code: null, target));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -87,7 +89,7 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     }
 
     /// <summary>Describes an exit code. Returns an empty string for success.</summary>
-    private static string FaultOf(int? code, AlertTarget target) => code switch
+    private static string DescribeExitCode(int? code, AlertTarget target) => code switch
     {
         null => $"the agent was killed after {target.Timeout.TotalSeconds} s",
         0 => "",
@@ -118,40 +120,41 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     /// </summary>
     private static string Redact(string output, IEnumerable<string> secrets)
     {
-        output = Secrets.Mask(PlainText.Line(output), "***");
-        var words = secrets.SelectMany(each => PlainText.Clean(each).Split()).Where(each => each.Length >= MinRedacted);
+        output = Secrets.Mask(PlainText.CleanLine(output), "***");
+        var words =
+            secrets.SelectMany(each => PlainText.Clean(each).Split()).Where(each => each.Length >= MinRedactedLength);
         foreach (var word in words.Distinct().OrderByDescending(each => each.Length))
             output = output.Replace(word, "***", StringComparison.Ordinal);
-        return output[..Math.Min(output.Length, MaxShown)].Trim();
+        return output[..Math.Min(output.Length, MaxOutputLength)].Trim();
     }
 
     /// <summary>
     /// Sets a variable under both prefixes, because scripts for <c>ocf:pacemaker:ClusterMon</c> read the older one.
     /// </summary>
-    private static void Set(Dictionary<string, string> environment, string name, object value) =>
+    private static void SetAlertVariable(Dictionary<string, string> environment, string name, object value) =>
         environment[$"CRM_alert_{name}"] = environment[$"CRM_notify_{name}"] = $"{value}";
 
-    private Dictionary<string, string> EnvironmentOf(
-        AlertsAssigned node, AlertTarget target, PendingAlert alert, Dictionary<string, string> parameters)
+    private Dictionary<string, string> BuildEnvironment(
+        AlertsAssigned assignment, AlertTarget target, PendingAlert alert, Dictionary<string, string> parameters)
     {
-        var environment = new Dictionary<string, string>(parameters) { ["OCF_CLUSTER_NAME"] = node.Cluster };
-        environment["PATH"] = $"{tools}:"
+        var environment = new Dictionary<string, string>(parameters) { ["OCF_CLUSTER_NAME"] = assignment.Cluster };
+        environment["PATH"] = $"{toolsDirectory}:"
             + parameters.GetValueOrDefault("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         environment.TryAdd("LC_ALL", "C.UTF-8");
         // The SNMP agent's default is in a folder of Pacemaker's user.
-        environment.TryAdd("trap_snmp_persistent_dir", Path.Combine(tools, "snmp"));
+        environment.TryAdd("trap_snmp_persistent_dir", Path.Combine(toolsDirectory, "snmp"));
         if (socket is not null) environment.TryAdd("OCF_SOCKET", Path.GetFullPath(socket));
         foreach (var name in (string[])["HOME", "TZ", "OCF_SOCKET"])
             if (Environment.GetEnvironmentVariable(name) is { } value)
                 environment.TryAdd(name, value);
         // Pacemaker's MIB allows no empty text, and the SNMP agent has a default for a missing one.
         foreach (var (name, value) in alert.Variables.Where(each => each.Value is not ""))
-            Set(environment, name, value);
-        if (target.Recipient is { } recipient) Set(environment, "recipient", recipient);
-        Set(environment, "version", Version);
-        Set(environment, "node_sequence", alert.Sequence);
-        Set(environment, "timestamp_epoch", alert.Time.ToUnixTimeSeconds());
-        Set(environment, "timestamp_usec", $"{alert.Time:ffffff}");
+            SetAlertVariable(environment, name, value);
+        if (target.Recipient is { } recipient) SetAlertVariable(environment, "recipient", recipient);
+        SetAlertVariable(environment, "version", Version);
+        SetAlertVariable(environment, "node_sequence", alert.Sequence);
+        SetAlertVariable(environment, "timestamp_epoch", alert.Time.ToUnixTimeSeconds());
+        SetAlertVariable(environment, "timestamp_usec", $"{alert.Time:ffffff}");
         return environment;
     }
 }

@@ -24,12 +24,12 @@ internal sealed class AlertDelivery(
 
     // These two collections are replaced, never modified, because other threads read them.
     private Dictionary<string, Recipient> _recipients = [];
-    private IReadOnlyList<AlertCount> _removed = [];
+    private IReadOnlyList<AlertCount> _removedCounts = [];
 
     /// <summary>Whether the node has assigned its alerts to this monitor.</summary>
     public bool IsDelivering { get; private set; }
 
-    public IReadOnlyList<AlertCount> Counts => Sum(Queues.Select(each => each.Count).Concat(_removed));
+    public IReadOnlyList<AlertCount> Counts => SumByAlert(Queues.Select(each => each.Count).Concat(_removedCounts));
 
     public IReadOnlyList<AlertResult> Health => [.. Queues.Select(each => each.Health)];
 
@@ -51,15 +51,15 @@ internal sealed class AlertDelivery(
         if (assigned is { Targets.Count: > 0 })
         {
             var agent = new AlertAgent(Path.Combine(Folder, "tools"), socket, time);
-            TryFiles(agent.InstallTools);
+            TryFileOperation(agent.InstallTools);
             foreach (var target in assigned.Targets)
             {
                 var key = KeyOf(target);
                 // Duplicate recipients of one alert each need their own key.
                 while (next.ContainsKey(key)) key += "+";
-                var recipient = previous.GetValueOrDefault(key) ?? Start(key, assigned, target, agent);
+                var recipient = previous.GetValueOrDefault(key) ?? StartRecipient(key, assigned, target, agent);
                 next[key] = recipient;
-                recipient.Queue.Node = assigned;
+                recipient.Queue.Assignment = assigned;
                 recipient.Queue.Target = target;
             }
         }
@@ -70,11 +70,11 @@ internal sealed class AlertDelivery(
         foreach (var count in counts.Where(each => each.Queued > 0))
             log.WriteLine($"alert {count.Alert}: {count.Queued} alerts of a removed recipient are dropped");
         var finalCounts = counts.Select(each => each with { Dropped = each.Dropped + each.Queued, Queued = 0 });
-        _removed = Sum(_removed.Concat(finalCounts));
+        _removedCounts = SumByAlert(_removedCounts.Concat(finalCounts));
         _recipients = next;
         _start = null;
         IsDelivering = assigned is not null;
-        TryFiles(DeleteUnusedCursors);
+        TryFileOperation(DeleteUnusedCursors);
     }
 
     /// <summary>Sends a test alert to each recipient of an alert.</summary>
@@ -85,7 +85,8 @@ internal sealed class AlertDelivery(
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_recipients.Values.Select(each => each.StopAsync()));
-        if (stateDirectory is null && _folder is not null) TryFiles(() => Directory.Delete(Folder, recursive: true));
+        if (stateDirectory is null && _folder is not null)
+            TryFileOperation(() => Directory.Delete(Folder, recursive: true));
     }
 
     /// <summary>
@@ -95,20 +96,21 @@ internal sealed class AlertDelivery(
     private static string KeyOf(AlertTarget target) =>
         $"{target.Id}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{target.Recipient}")), 0, 8)}";
 
-    private static AlertCount[] Sum(IEnumerable<AlertCount> counts) =>
+    private static AlertCount[] SumByAlert(IEnumerable<AlertCount> counts) =>
     [
-        .. counts.GroupBy(each => each.Alert).Select(same => new AlertCount(
-            same.Key, same.Sum(each => each.Delivered), same.Sum(each => each.Failed), same.Sum(each => each.Dropped),
-            same.Sum(each => each.Queued))),
+        .. counts.GroupBy(each => each.Alert).Select(sameAlert => new AlertCount(
+            sameAlert.Key, sameAlert.Sum(each => each.Delivered), sameAlert.Sum(each => each.Failed),
+            sameAlert.Sum(each => each.Dropped),
+            sameAlert.Sum(each => each.Queued))),
     ];
 
-    private Recipient Start(string key, AlertsAssigned node, AlertTarget target, AlertAgent agent)
+    private Recipient StartRecipient(string key, AlertsAssigned assignment, AlertTarget target, AlertAgent agent)
     {
         var (position, since) = _start ?? (observer.LastSequence, time.GetUtcNow());
         var cursor = new FeedCursor(Path.Combine(Folder, key), position, since, log);
         log.WriteLine($"alert {target.Name}: the next number is {cursor.Sequence + 1}"
             + (stateDirectory is null ? "; without --state-dir, events during a restart are missed" : ""));
-        var queue = new AlertQueue(node, target, cursor, agent, log);
+        var queue = new AlertQueue(assignment, target, cursor, agent, log);
         var stop = new CancellationTokenSource();
         return new Recipient(queue, stop, RunAsync(queue, stop.Token));
     }
@@ -134,11 +136,11 @@ internal sealed class AlertDelivery(
     /// <summary>
     /// Runs a file operation and only logs its errors, because alerts must still work when the disk is full.
     /// </summary>
-    private void TryFiles(Action change)
+    private void TryFileOperation(Action operation)
     {
         try
         {
-            change();
+            operation();
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

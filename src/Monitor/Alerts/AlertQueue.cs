@@ -21,38 +21,39 @@ internal sealed class AlertQueue
     private readonly Lock _gate = new();
 
     // Lets one call of the agent run at a time, whether for a queued alert or for a test.
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _agentLock = new(1);
     private readonly Channel<PendingAlert> _waiting;
     private readonly FeedCursor _cursor;
     private readonly AlertAgent _agent;
     private readonly TextWriter _log;
 
     // The last alert number that was assigned, and the feed position of the last change that was read.
-    private (long Sequence, long Position) _read;
+    private (long Sequence, long Position) _lastRead;
     private long _delivered, _failed, _dropped;
 
     // The number of alerts that are queued, or whose agent is running.
     private int _unfinished;
 
     // Whether alerts were dropped since the queue was last empty.
-    private bool _overflows;
+    private bool _hasOverflowed;
 
     // The failure of the agent's last call, or empty if it succeeded.
     private string _fault = "";
 
-    public AlertQueue(AlertsAssigned node, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
+    public AlertQueue(
+        AlertsAssigned assignment, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
     {
-        Node = node;
+        Assignment = assignment;
         Target = target;
         _cursor = cursor;
         _agent = agent;
         _log = log;
-        _read = (cursor.Sequence, cursor.Position);
+        _lastRead = (cursor.Sequence, cursor.Position);
         _waiting = Channel.CreateBounded<PendingAlert>(
             new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest }, OnDropped);
     }
 
-    public AlertsAssigned Node { get; set; }
+    public AlertsAssigned Assignment { get; set; }
 
     /// <summary>
     /// The recipient's settings. Changes also apply to queued alerts, so that they benefit from a fix.
@@ -62,7 +63,7 @@ internal sealed class AlertQueue
     public AlertCount Count => new(Target.Id, _delivered, _failed, _dropped, _unfinished);
 
     public AlertResult Health =>
-        new(Target.Name, _fault == "" && _overflows ? "the agent is too slow, and alerts were dropped" : _fault);
+        new(Target.Name, _fault == "" && _hasOverflowed ? "the agent is too slow, and alerts were dropped" : _fault);
 
     public async Task RunAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
     {
@@ -73,38 +74,40 @@ internal sealed class AlertQueue
 
     /// <summary>Sends a test alert ahead of the queued ones, once the running agent has finished.</summary>
     public Task<AlertResult> TestAsync(DateTimeOffset now, CancellationToken kill) =>
-        CallAsync(new PendingAlert(Sequence: 0, Position: 0, now, AlertVariables.OfOwnNode(Node, "test")), kill);
+        CallAsync(
+            new PendingAlert(Sequence: 0, Position: 0, now, AlertVariables.ForLocalNode(Assignment, "test")), kill);
 
     private async Task ReadAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
     {
         string? coordinator = null;
-        await foreach (var entry in observer.FollowAsync(_read.Position, stop))
+        await foreach (var entry in observer.FollowAsync(_lastRead.Position, stop))
         {
             var change = entry.Change;
             var isNew = _cursor.ShouldReport(entry, time.GetUtcNow());
-            var variables = isNew ? AlertVariables.Of(change, Node, Target) : null;
+            var variables = isNew ? AlertVariables.ForChange(change, Assignment, Target) : null;
             if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
             if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
             {
                 // Every member sees the change, so only the coordinator reports it. If none is known, risk a duplicate
                 // rather than a loss.
                 if (coordinator is null or "") coordinator = (await observer.GetAsync(stop)).Status.Coordinator;
-                if (coordinator != "" && coordinator != Node.Node) variables = null;
+                if (coordinator != "" && coordinator != Assignment.Node) variables = null;
             }
 
             lock (_gate)
             {
-                _read.Position = entry.Sequence;
+                _lastRead.Position = entry.Sequence;
                 if (isNew && change.Kind == ChangeKind.Gap) SkipNumber(change);
                 if (variables is not null)
                 {
                     _unfinished++;
-                    _read.Sequence++;
-                    _waiting.Writer.TryWrite(new PendingAlert(_read.Sequence, entry.Sequence, entry.Time, variables));
+                    _lastRead.Sequence++;
+                    _waiting.Writer
+                        .TryWrite(new PendingAlert(_lastRead.Sequence, entry.Sequence, entry.Time, variables));
                 }
                 else if (_unfinished == 0)
                 {
-                    _cursor.Save(_read.Sequence, _read.Position);
+                    _cursor.Save(_lastRead.Sequence, _lastRead.Position);
                 }
             }
         }
@@ -121,10 +124,11 @@ internal sealed class AlertQueue
             {
                 _unfinished--;
                 // With an empty queue, the cursor also passes the later changes that caused no alert.
-                var (sequence, position) = _unfinished == 0 ? _read : (alert.Sequence, alert.Position);
+                var (sequence, position) = _unfinished == 0 ? _lastRead : (alert.Sequence, alert.Position);
                 _cursor.Save(sequence, position);
-                if (_overflows && _unfinished == 0) Log($"the queue is empty again; {_dropped} alerts dropped so far");
-                if (_unfinished <= 0) _overflows = false;
+                if (_hasOverflowed && _unfinished == 0)
+                    Log($"the queue is empty again; {_dropped} alerts dropped so far");
+                if (_unfinished <= 0) _hasOverflowed = false;
             }
 
             // Sync the cursor, because a node is often fenced just after its last alerts. Do it in the background,
@@ -135,10 +139,10 @@ internal sealed class AlertQueue
 
     private async Task<AlertResult> CallAsync(PendingAlert alert, CancellationToken kill)
     {
-        await _turn.WaitAsync(kill);
+        await _agentLock.WaitAsync(kill);
         try
         {
-            var result = await _agent.CallAsync(Node, Target, alert, kill);
+            var result = await _agent.CallAsync(Assignment, Target, alert, kill);
             _fault = result.Fault;
             if (result.Fault != "") Log($"number {alert.Sequence} has failed: {result.Fault}");
             if (result.Output != "") Log($"for number {alert.Sequence} the agent printed: {result.Output}");
@@ -148,7 +152,7 @@ internal sealed class AlertQueue
         }
         finally
         {
-            _turn.Release();
+            _agentLock.Release();
         }
     }
 
@@ -159,14 +163,14 @@ internal sealed class AlertQueue
     private void SkipNumber(Change gap)
     {
         if (gap.Count > 0) _dropped++;
-        _read.Sequence++;
-        Log($"number {_read.Sequence} is skipped: {gap.Text}");
+        _lastRead.Sequence++;
+        Log($"number {_lastRead.Sequence} is skipped: {gap.Text}");
     }
 
     private void OnDropped(PendingAlert alert)
     {
-        if (!_overflows) Log($"{Capacity} alerts wait, so the oldest are dropped, from number {alert.Sequence} on");
-        _overflows = true;
+        if (!_hasOverflowed) Log($"{Capacity} alerts wait, so the oldest are dropped, from number {alert.Sequence} on");
+        _hasOverflowed = true;
         _dropped++;
         _unfinished--;
     }

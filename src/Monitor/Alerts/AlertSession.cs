@@ -23,7 +23,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     /// </summary>
     private static readonly TimeSpan StandbyDelay = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _sending = new(1);
+    private readonly SemaphoreSlim _sendLock = new(1);
     private ulong _lastCall = OfferCall;
 
     // The node's reason for refusing this monitor, or empty if it has not refused.
@@ -34,8 +34,8 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
         await using var queues = delivery;
         await LinkedTasks.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
         // Drain the queues, or at a shutdown the node's last alerts would wait for the next boot.
-        var waited = Stopwatch.StartNew();
-        while (waited.Elapsed < DrainTimeout && queues.Counts.Any(it => it.Queued > 0))
+        var drainTime = Stopwatch.StartNew();
+        while (drainTime.Elapsed < DrainTimeout && queues.Counts.Any(count => count.Queued > 0))
             await Task.Delay(RetryInterval, CancellationToken.None);
     }
 
@@ -47,7 +47,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
             {
                 using var node = await cluster.WaitForNodeAsync(stop);
                 if (_refusal != "") await Task.Delay(StandbyDelay, stop);
-                await node.AskAsync(new DeliverAlerts(), stop, OfferCall);
+                await node.SendAsync(new DeliverAlerts(), stop, OfferCall);
                 await LinkedTasks.RunAsync(stop, end => ReceiveAsync(node, end), end => ReportAsync(node, end));
             }
             catch (RequestRefusedException refused)
@@ -66,7 +66,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
             // A node of an earlier release does not know the request, and rejects it without a call id.
             if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
             if (response.Call != OfferCall) continue;
-            switch (Connection.Accept(response)?.Answer)
+            switch (Connection.EnsureAccepted(response)?.Answer)
             {
                 case AlertsAssigned assigned:
                     _refusal = "";
@@ -75,11 +75,11 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
                 case AlertTestOrdered test:
                     _ = TestAsync(node, test, stop);
                     break;
-                case AlertsAnswered { Refusal: var why }:
+                case AlertsAnswered { Refusal: var reason }:
                     // Keep the cursors at the first refusal: the node may not yet have noticed that this monitor's
                     // previous run ended.
-                    if (why == _refusal || delivery.IsDelivering) await delivery.AssignAsync(assigned: null);
-                    OnRefused(why);
+                    if (reason == _refusal || delivery.IsDelivering) await delivery.AssignAsync(assigned: null);
+                    OnRefused(reason);
                     return;
                 default:
                     return;
@@ -105,20 +105,20 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
 
     private async Task SendAsync(Connection node, ReportAlerts report, CancellationToken stop)
     {
-        await _sending.WaitAsync(stop);
+        await _sendLock.WaitAsync(stop);
         try
         {
-            await node.AskAsync(report, stop, ++_lastCall);
+            await node.SendAsync(report, stop, ++_lastCall);
         }
         finally
         {
-            _sending.Release();
+            _sendLock.Release();
         }
     }
 
-    private void OnRefused(string why)
+    private void OnRefused(string reason)
     {
-        if (why != _refusal) log.WriteLine($"this monitor sends no alerts: {why}");
-        _refusal = why;
+        if (reason != _refusal) log.WriteLine($"this monitor sends no alerts: {reason}");
+        _refusal = reason;
     }
 }

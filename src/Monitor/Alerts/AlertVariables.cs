@@ -20,40 +20,42 @@ internal static class AlertVariables
     private const int ExitGenericError = 1, ExitDegraded = 190, ExitDegradedPromoted = 191;
 
     /// <summary>Pacemaker's result texts, indexed by the exit code of a resource agent.</summary>
-    private static readonly string[] Results =
+    private static readonly string[] ResultTexts =
     [
         "ok", "error", "invalid parameter", "unimplemented feature", "insufficient privileges", "not installed",
         "not configured", "not running", "promoted", "promoted (failed)",
     ];
 
     /// <summary>Returns the variables for a change, or null if this node sends the recipient no alert for it.</summary>
-    public static Variables? Of(Change change, AlertsAssigned node, AlertTarget target)
+    public static Variables? ForChange(Change change, AlertsAssigned assignment, AlertTarget target)
     {
         var (kind, variables) = change switch
         {
-            { Kind: ChangeKind.OperationEnded, Operation: { } ended } => (AlertKind.Resources, OfAction(change, ended)),
-            { Kind: ChangeKind.HealthChanged } => (AlertKind.Nodes, OfVerdict(node, "health", change)),
-            { Kind: ChangeKind.ForecastChanged } => (AlertKind.Nodes, OfVerdict(node, "forecast", change)),
-            _ when OwnState(change) is { } state => (AlertKind.Nodes, OfOwnNode(node, state)),
+            { Kind: ChangeKind.OperationEnded, Operation: { } ended } =>
+                (AlertKind.Resources, ForAction(change, ended)),
+            { Kind: ChangeKind.HealthChanged } => (AlertKind.Nodes, ForVerdict(assignment, "health", change)),
+            { Kind: ChangeKind.ForecastChanged } => (AlertKind.Nodes, ForVerdict(assignment, "forecast", change)),
+            _ when GetLocalNodeState(change) is { } state => (AlertKind.Nodes, ForLocalNode(assignment, state)),
             // A remote node reports only the changes above, which concern itself.
-            _ when node.IsRemote => default,
-            { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "member")),
-            { Kind: ChangeKind.NodeLeft } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "lost")),
-            { Kind: ChangeKind.FenceConfirmed or ChangeKind.FenceFailed } => (AlertKind.Fencing, OfFencing(change)),
+            _ when assignment.IsRemote => default,
+            { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, ForNode(change.Node, change.NodeNumber, "member")),
+            { Kind: ChangeKind.NodeLeft } => (AlertKind.Nodes, ForNode(change.Node, change.NodeNumber, "lost")),
+            { Kind: ChangeKind.FenceConfirmed or ChangeKind.FenceFailed } => (AlertKind.Fencing, ForFencing(change)),
             { Kind: ChangeKind.AttributeChanged } when target.Attributes.Count == 0
-                || target.Attributes.Contains(change.Subject) => (AlertKind.Attributes, OfAttribute(change)),
+                || target.Attributes.Contains(change.Subject) => (AlertKind.Attributes, ForAttribute(change)),
             _ => default((AlertKind, Variables?)),
         };
         return target.Kinds.Contains(kind) ? variables : null;
     }
 
-    public static Variables OfOwnNode(AlertsAssigned node, string state) => OfNode(node.Node, node.NodeNumber, state);
+    public static Variables ForLocalNode(AlertsAssigned assignment, string state) =>
+        ForNode(assignment.Node, assignment.NodeNumber, state);
 
     /// <summary>
     /// Maps events for which Pacemaker has no alert to states of the local node, because agents discard an unknown
     /// alert kind but print any node state.
     /// </summary>
-    private static string? OwnState(Change change) => (change.Kind, change.Subject) switch
+    private static string? GetLocalNodeState(Change change) => (change.Kind, change.Subject) switch
     {
         (ChangeKind.QuorumLost, "") => "quorum-lost",
         (ChangeKind.QuorumGained, "") => "quorate",
@@ -67,45 +69,46 @@ internal static class AlertVariables
     };
 
     /// <summary>Returns the variables of a node alert. The node id is the one that <c>crm_node</c> shows.</summary>
-    private static Variables OfNode(string name, int? number, string state) =>
+    private static Variables ForNode(string name, int? number, string state) =>
         new() { ["kind"] = "node", ["node"] = name, ["nodeid"] = number + 1 ?? 0, ["desc"] = state };
 
-    private static Variables OfVerdict(AlertsAssigned node, string topic, Change change) =>
-        new(OfOwnNode(node, $"{topic}:{change.State}")) { ["reason"] = change.Text.Replace('\0', ' ') };
+    private static Variables ForVerdict(AlertsAssigned assignment, string topic, Change change) =>
+        new(ForLocalNode(assignment, $"{topic}:{change.State}")) { ["reason"] = change.Text.Replace('\0', ' ') };
 
-    private static Variables OfAttribute(Change change) => new()
+    private static Variables ForAttribute(Change change) => new()
     {
         ["kind"] = "attribute", ["node"] = change.Node, ["nodeid"] = change.NodeNumber + 1 ?? 0,
         ["attribute_name"] = change.Subject, ["attribute_value"] = change.Value ?? "",
     };
 
-    private static Variables OfFencing(Change change)
+    private static Variables ForFencing(Change change)
     {
-        var line = change.Fencing;
+        var fencing = change.Fencing;
         var isConfirmed = change.Kind == ChangeKind.FenceConfirmed;
-        var origin = Part(" by ", line?.Executor) + Part(" for ", line?.Coordinator) + Part(" with ", change.Subject);
+        var origin = PrefixIfPresent(" by ", fencing?.Executor) + PrefixIfPresent(" for ", fencing?.Coordinator)
+            + PrefixIfPresent(" with ", change.Subject);
         // The summary becomes the subject of a mail, so it is one line.
-        var result = isConfirmed ? "OK" : "Error" + Part(": ", line?.Text.ReplaceLineEndings(" "));
+        var result = isConfirmed ? "OK" : "Error" + PrefixIfPresent(": ", fencing?.Text.ReplaceLineEndings(" "));
         var summary = $"Operation off of {change.Node}{origin}: {result}";
         // Only the number of characters that fit into the limit is needed, so the encoded bytes are discarded.
-        Utf8.FromUtf16(summary, stackalloc byte[MaxSummaryBytes], out var fitting, out _);
+        Utf8.FromUtf16(summary, stackalloc byte[MaxSummaryBytes], out var fittingLength, out _);
         return new()
         {
             ["kind"] = "fencing", ["node"] = change.Node, ["task"] = "off", ["rc"] = isConfirmed ? 0 : 1,
-            ["desc"] = summary[..fitting],
+            ["desc"] = summary[..fittingLength],
         };
 
-        static string Part(string before, string? text) => string.IsNullOrEmpty(text) ? "" : before + text;
+        static string PrefixIfPresent(string prefix, string? text) => string.IsNullOrEmpty(text) ? "" : prefix + text;
     }
 
-    private static Variables OfAction(Change change, OperationResult action)
+    private static Variables ForAction(Change change, OperationResult action)
     {
         var (status, code, result) = (action.Outcome, action.ExitCode) switch
         {
             (AgentOutcome.TimedOut, _) => (StatusTimedOut, ExitGenericError, "Timed Out"),
             (not AgentOutcome.Exited, _) => (StatusError, ExitGenericError, "Error"),
             (_, ExitDegraded or ExitDegradedPromoted) => (StatusDone, action.ExitCode, "degraded"),
-            (_, var exit) => (StatusDone, exit, Results.ElementAtOrDefault(exit) ?? "unknown"),
+            (_, var exit) => (StatusDone, exit, ResultTexts.ElementAtOrDefault(exit) ?? "unknown"),
         };
         return new()
         {

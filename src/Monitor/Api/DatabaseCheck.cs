@@ -7,7 +7,7 @@ namespace Ocf.Monitor;
 /// <param name="Roles">The roles in which this node's copy passes the check.</param>
 internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
 {
-    private const string Lag = "lag";
+    private const string LagParameter = "lag";
 
     public static IReadOnlyList<DatabaseCheck> All { get; } =
     [
@@ -19,25 +19,27 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
 
     /// <summary>Returns the HTTP status code and the line that explains it.</summary>
     /// <param name="id">Empty for the only database of the cluster.</param>
-    public (int, string) Judge(Snapshot snapshot, string id, IQueryCollection query)
+    public (int, string) Evaluate(Snapshot snapshot, string id, IQueryCollection query)
     {
         // Reject unknown parameters, because ignoring a mistyped limit would send readers to a standby with any lag.
-        var limit = DatabaseSettings.ParseSize(query[Lag].ToString());
-        var validParameterCount = limit is null ? 0 : 1;
+        var maxLag = DatabaseSettings.ParseSize(query[LagParameter].ToString());
+        var validParameterCount = maxLag is null ? 0 : 1;
         if (query.Count > validParameterCount)
             return (400, "the only parameter is 'lag', in bytes or as in 16kB, 64MB and 1GB");
-        var named = snapshot.Status.Facts.Databases.Where(each => id == "" || each.Id == id).ToList();
-        if (named is []) return (404, "no such resource has the agent ocf:ocf:postgresql; use /promoted/ID for others");
-        if (named is not [var database]) return (404, $"the cluster has several databases; use /{Name}/{named[0].Id}");
+        var matches = snapshot.Status.Facts.Databases.Where(each => id == "" || each.Id == id).ToList();
+        if (matches is [])
+            return (404, "no such resource has the agent ocf:ocf:postgresql; use /promoted/ID for others");
+        if (matches is not [var database])
+            return (404, $"the cluster has several databases; use /{Name}/{matches[0].Id}");
 
         var node = snapshot.Status.Details.Node;
         var copy = database.Copies.FirstOrDefault(each => each.Node == node) ?? new(node, None, CopyPhase.Stopped);
-        var what = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.Word())} on {node}";
-        if (!Roles.Contains(copy.Role)) return (503, what);
+        var description = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.Word())} on {node}";
+        if (!Roles.Contains(copy.Role)) return (503, description);
         var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
-        if (HealthRoutes.Judge(snapshot, role, database.Id) is (not 200, var why)) return (503, why);
-        if (limit is null || copy.Role == Primary) return (200, what);
-        if (copy.Lag is not { } lag) return (503, $"{what}, and does not stream");
-        return (lag <= limit ? 200 : 503, $"{what}, with a lag of {CopyWords.Size(lag)}");
+        if (HealthRoutes.Evaluate(snapshot, role, database.Id) is (not 200, var reason)) return (503, reason);
+        if (maxLag is null || copy.Role == Primary) return (200, description);
+        if (copy.Lag is not { } lag) return (503, $"{description}, and does not stream");
+        return (lag <= maxLag ? 200 : 503, $"{description}, with a lag of {CopyWords.Size(lag)}");
     }
 }

@@ -16,7 +16,8 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
     /// </summary>
     private const long ForeignFeedPosition = long.MaxValue;
 
-    private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15), WriteTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15),
+        WriteTimeout = TimeSpan.FromSeconds(60);
 
     public async Task ServeAsync(HttpContext context)
     {
@@ -60,13 +61,13 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
             while (!await EndsBeforeHeartbeatAsync(next)) await WriteAsync(context, ": heartbeat\n\n");
             if (!await next) return;
             var name = feed.Current.Change.Kind == ChangeKind.Gap ? "gap" : "change";
-            await WriteAsync(context, $"event: {name}\nid: {IdOf(feed.Current)}\ndata: {JsonOf(feed.Current)}\n\n");
+            await WriteAsync(context, $"event: {name}\nid: {IdOf(feed.Current)}\ndata: {ToJson(feed.Current)}\n\n");
         }
     }
 
     private async Task<bool> EndsBeforeHeartbeatAsync(Task task)
     {
-        await task.WaitAsync(Heartbeat, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await task.WaitAsync(HeartbeatInterval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return task.IsCompleted;
     }
 
@@ -93,7 +94,7 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
     private static string IdOf(FeedEntry entry) => $"{entry.Sequence}-{entry.Change.At}";
 
     /// <summary>Serializes an entry, leaving out <see cref="Change.Value"/>, which may be secret.</summary>
-    private static string JsonOf(FeedEntry entry) => new JsonObject
+    private static string ToJson(FeedEntry entry) => new JsonObject
     {
         ["sequence"] = entry.Sequence,
         ["time"] = entry.Time.UtcDateTime,

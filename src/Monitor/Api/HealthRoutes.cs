@@ -17,26 +17,27 @@ internal static class HealthRoutes
 
     public static void Map(Routes routes, IClusterObserver observer)
     {
-        Check("/health", (snapshot, _, _) => HasQuorum(snapshot.Status)
+        MapCheck("/health", (snapshot, _, _) => HasQuorum(snapshot.Status)
             ? (200, $"{snapshot.Status.Details.Node} has quorum")
             : (503, $"{snapshot.Status.Details.Node} has no quorum"));
         foreach (var role in new[] { Running, Promoted, Unpromoted })
-            Check($"/{role}/*", (snapshot, id, _) => Judge(snapshot, role, id));
+            MapCheck($"/{role}/*", (snapshot, id, _) => Evaluate(snapshot, role, id));
         foreach (var check in DatabaseCheck.All)
         foreach (var route in new[] { $"/{check.Name}", $"/{check.Name}/*" })
-            Check(route, check.Judge, reads: SnapshotReader.AllDatabases);
+            MapCheck(route, check.Evaluate, reads: SnapshotReader.AllDatabases);
 
         // Maps one check. The snapshot covers what 'reads' selects, or by default the resource that the path names.
-        void Check(string route, Func<Snapshot, string, IQueryCollection, (int, string)> judge, string? reads = null) =>
+        void MapCheck(
+            string route, Func<Snapshot, string, IQueryCollection, (int, string)> evaluate, string? reads = null) =>
             routes.Map(route, async context =>
             {
-                var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var named] ? named : "";
+                var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var pathId] ? pathId : "";
                 var snapshot = await observer.GetHealthAsync(reads ?? id, context.RequestAborted);
                 (int, string) result;
                 if (!snapshot.IsAnswering) result = (503, snapshot.Problem);
                 else if (snapshot.MayBeOutdated())
                     result = (503, "other members do not hear this node, and may have replaced it");
-                else result = judge(snapshot, id, context.Request.Query);
+                else result = evaluate(snapshot, id, context.Request.Query);
                 var (code, line) = result;
                 await context.AnswerAsync(code, line);
             }, RouteKind.HealthCheck);
@@ -52,24 +53,25 @@ internal static class HealthRoutes
     /// Returns the HTTP status code and explanation for whether <c>id</c> has the role on this node. Each instance of a
     /// unique clone or bundle is its own group, and one passing instance is enough.
     /// </summary>
-    internal static (int, string) Judge(Snapshot snapshot, string role, string id)
+    internal static (int, string) Evaluate(Snapshot snapshot, string role, string id)
     {
         var status = snapshot.Status;
-        var named = Indexes.GetValue(status, IndexOf)[id].ToList();
-        if (named is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
-        if (role != Running && !status.IsOfEarlierRelease && !named.Exists(each => each.InClone?.IsPromotable == true))
+        var matches = Indexes.GetValue(status, BuildIndex)[id].ToList();
+        if (matches is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
+        if (role != Running && !status.IsOfEarlierRelease
+            && !matches.Exists(each => each.InClone?.IsPromotable == true))
             return (404, $"{id} is not promotable; use /running/{id}");
-        var obstacles = named.GroupBy(each => each.Group)
-            .Select(group => Obstacle(status, role, [.. group]) ?? Conflict(snapshot, group)).ToList();
+        var obstacles = matches.GroupBy(each => each.Group)
+            .Select(group => FindObstacle(status, role, [.. group]) ?? FindConflict(snapshot, group)).ToList();
         var node = status.Details.Node;
         return obstacles.Contains(null) ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
     }
 
     /// <summary>Indexes each resource under its own id, and under those of its group and its clone.</summary>
-    private static ILookup<string, ResourceSummary> IndexOf(ClusterStatus status) => (
+    private static ILookup<string, ResourceSummary> BuildIndex(ClusterStatus status) => (
         from resource in status.Resources
-        let ofClone = resource.InClone is { } clone ? SnapshotReader.SpellingsOf(clone.Id) : []
-        from id in ofClone.Union([resource.Id, resource.Group])
+        let cloneIds = resource.InClone is { } clone ? SnapshotReader.SpellingsOf(clone.Id) : []
+        from id in cloneIds.Union([resource.Id, resource.Group])
         where resource.IsPartOf(id) || resource.InClone?.Id == id
         select (id, resource)).ToLookup(each => each.id, each => each.resource);
 
@@ -77,15 +79,15 @@ internal static class HealthRoutes
     /// Describes a resource that is active here and on too many nodes in all, or returns null. This happens when a node
     /// that was reported fenced is still alive, and rejoins with instances that were replaced meanwhile.
     /// </summary>
-    private static string? Conflict(Snapshot snapshot, IEnumerable<ResourceSummary> members)
+    private static string? FindConflict(Snapshot snapshot, IEnumerable<ResourceSummary> members)
     {
         if (snapshot.Inventory is not { Clones: var clones }) return null;
         foreach (var member in members.Where(each => each.IsManaged))
         {
             var isSingle = member.InClone is null or { IsUnique: true };
             var limit = isSingle ? 1 : clones.FirstOrDefault(each => each.Group == member.Group)?.Promoted;
-            var rivals = member.CompetingInstances.ToList();
-            if (rivals.Count > 1 && rivals.Count > limit && rivals.Exists(IsLocal))
+            var competingInstances = member.CompetingInstances.ToList();
+            if (competingInstances.Count > 1 && competingInstances.Count > limit && competingInstances.Exists(IsLocal))
                 return $"{member.Id} is {(isSingle ? Running : Promoted)} on too many nodes, including";
         }
 
@@ -95,18 +97,19 @@ internal static class HealthRoutes
     }
 
     /// <summary>Describes why a group does not have the role on this node. Returns null if it has the role.</summary>
-    private static string? Obstacle(ClusterStatus status, string role, List<ResourceSummary> members)
+    private static string? FindObstacle(ClusterStatus status, string role, List<ResourceSummary> members)
     {
         // A group whose last members are disabled is complete without them.
         if (members.Exists(each => !each.IsDisabled)) members.RemoveAll(each => each.IsDisabled);
-        if (members.Find(each => !StateOf(each).IsRunning()) is { } down) return $"{down.Id} is {StateOf(down)}";
-        var primary = members.FindLast(each => StateOf(each) == ResourceState.Promoted);
+        if (members.Find(each => !LocalStateOf(each).IsRunning()) is { } down)
+            return $"{down.Id} is {LocalStateOf(down)}";
+        var primary = members.FindLast(each => LocalStateOf(each) == ResourceState.Promoted);
         if (primary is not null && !HasQuorum(status)) return $"{primary.Id} is Promoted without quorum";
         if (primary is not null && role == Unpromoted) return $"{primary.Id} is Promoted";
         // The last member is promoted last and demoted first.
         return role == Promoted && primary != members[^1] ? $"{members[^1].Id} is Unpromoted" : null;
 
-        ResourceState StateOf(ResourceSummary resource) => resource.Instances
+        ResourceState LocalStateOf(ResourceSummary resource) => resource.Instances
             .Where(each => each.Node == status.Details.Node).Select(each => each.State)
             .FirstOrDefault(ResourceState.Stopped);
     }

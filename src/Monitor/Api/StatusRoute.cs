@@ -8,7 +8,7 @@ namespace Ocf.Monitor;
 internal sealed class StatusRoute(IClusterObserver observer)
 {
     private readonly Lock _gate = new();
-    private ClusterStatus? _written;
+    private ClusterStatus? _renderedStatus;
     private ReadOnlyMemory<byte> _json;
 
     public async Task ServeAsync(HttpContext context)
@@ -20,20 +20,20 @@ internal sealed class StatusRoute(IClusterObserver observer)
             return;
         }
 
-        var json = JsonOf(snapshot);
+        var json = GetOrRenderJson(snapshot);
         context.Response.ContentType = "application/json";
         context.Response.ContentLength = json.Length;
         await context.Response.Body.WriteInChunksAsync(json, context.RequestAborted);
     }
 
-    private ReadOnlyMemory<byte> JsonOf(Snapshot snapshot)
+    private ReadOnlyMemory<byte> GetOrRenderJson(Snapshot snapshot)
     {
         lock (_gate)
         {
-            if (ReferenceEquals(_written, snapshot.Status)) return _json;
+            if (ReferenceEquals(_renderedStatus, snapshot.Status)) return _json;
             using var stream = new MemoryStream();
             StatusJson.Write(snapshot.Status with { Survival = snapshot.Survival }, snapshot.TakenAt, stream);
-            _written = snapshot.Status;
+            _renderedStatus = snapshot.Status;
             _json = stream.GetBuffer().AsMemory(0, (int)stream.Length);
             return _json;
         }

@@ -43,5 +43,6 @@ internal sealed class AccessToken
     /// <summary>
     /// Compares hashes, which have a fixed length, so that timing does not reveal the token's length.
     /// </summary>
-    private bool Matches(byte[] given) => CryptographicOperations.FixedTimeEquals(SHA256.HashData(given), _hash);
+    private bool Matches(byte[] candidate) =>
+        CryptographicOperations.FixedTimeEquals(SHA256.HashData(candidate), _hash);
 }

@@ -12,7 +12,7 @@ internal sealed class ConnectionTable
 
     // The open connections, with the one that has been idle longest first.
     private readonly List<ConnectionContext> _open = [];
-    private readonly HashSet<string> _busy = [];
+    private readonly HashSet<string> _busyIds = [];
 
     public async Task AdmitAsync(ConnectionContext connection, ConnectionDelegate serve)
     {
@@ -22,7 +22,7 @@ internal sealed class ConnectionTable
             _open.Add(connection);
             if (_open.Count > HttpLimits.Connections)
             {
-                evicted = _open.First(each => !_busy.Contains(each.ConnectionId));
+                evicted = _open.First(each => !_busyIds.Contains(each.ConnectionId));
                 _open.Remove(evicted);
             }
         }
@@ -42,7 +42,7 @@ internal sealed class ConnectionTable
     public async Task HoldAsync(HttpContext context, RequestDelegate handle)
     {
         var id = context.Connection.Id;
-        lock (_gate) _busy.Add(id);
+        lock (_gate) _busyIds.Add(id);
         try
         {
             await handle(context);
@@ -51,7 +51,7 @@ internal sealed class ConnectionTable
         {
             lock (_gate)
             {
-                _busy.Remove(id);
+                _busyIds.Remove(id);
                 if (_open.Find(each => each.ConnectionId == id) is { } used)
                 {
                     // Move it to the end, so that it is evicted last.

@@ -21,7 +21,7 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
         // The empty builder reads no variable and no settings file, either of which could add an address.
         var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
         var connections = new ConnectionTable();
-        builder.Services.AddSingleton<IHostLifetime>(new WithoutSignals());
+        builder.Services.AddSingleton<IHostLifetime>(new SignalFreeLifetime());
         builder.WebHost.UseKestrelCore()
             .UseSockets(sockets => sockets.MaxReadBufferSize = HttpLimits.BufferBytes)
             .ConfigureKestrel(kestrel => Configure(kestrel, settings, connections));
@@ -78,7 +78,7 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
     /// <summary>
     /// A host lifetime that leaves the process's signals alone. The default one would intercept them.
     /// </summary>
-    private sealed class WithoutSignals : IHostLifetime
+    private sealed class SignalFreeLifetime : IHostLifetime
     {
         public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -17,7 +17,7 @@ internal sealed record HttpSettings(IPEndPoint Listen)
 
     public bool IsLoopback => IPAddress.IsLoopback(Listen.Address);
 
-    public static HttpSettings From(ParseResult parsed)
+    public static HttpSettings FromCommandLine(ParseResult parsed)
     {
         var settings = new HttpSettings(
             Arguments.ParseAddress(parsed.GetRequiredValue(MonitorOptions.Listen), examplePort: 9664))
@@ -25,7 +25,7 @@ internal sealed record HttpSettings(IPEndPoint Listen)
             Certificate = Arguments.LoadCertificate(
                 parsed.GetValue(MonitorOptions.Certificate), parsed.GetValue(MonitorOptions.Key)),
             Token = parsed.GetValue(MonitorOptions.TokenFile) is { } file
-                ? new AccessToken(Arguments.Read(file, isSecret: true).Trim(), file)
+                ? new AccessToken(Arguments.ReadFile(file, isSecret: true).Trim(), file)
                 : null,
         };
         var isSafe = settings is { IsLoopback: true } or { Certificate: not null, Token: not null };

@@ -7,22 +7,22 @@ using System.Security.Cryptography.X509Certificates;
 namespace Ocf.Monitor;
 
 /// <summary>Reads <c>--listen</c>, <c>--tls-cert</c> and <c>--tls-key</c>, also for the gRPC gateway.</summary>
-/// <param name="failure">Creates the calling program's exception for an invalid command line.</param>
-internal sealed class ListenerArguments(Func<string, Exception> failure)
+/// <param name="createException">Creates the calling program's exception for an invalid command line.</param>
+internal sealed class ListenerArguments(Func<string, Exception> createException)
 {
     private const int MaxFileLength = 65536;
-    private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+    private const UnixFileMode OtherUsersAccess = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
 
     /// <summary>
     /// Waits until this machine has the listen address, which at boot may be assigned after the service starts.
     /// </summary>
     /// <returns>False if the program was asked to stop meanwhile.</returns>
-    public static async Task<bool> WaitForAddressAsync(IPEndPoint own, TextWriter log, CancellationToken stop)
+    public static async Task<bool> WaitForAddressAsync(IPEndPoint endpoint, TextWriter log, CancellationToken stop)
     {
-        if (!IsAbsent(own.Address)) return true;
+        if (!IsAddressUnavailable(endpoint.Address)) return true;
         await log.WriteLineAsync(
-            $"waiting for an address: no interface of this machine has the address {own.Address} of --listen");
-        while (IsAbsent(own.Address) && !stop.IsCancellationRequested)
+            $"waiting for an address: no interface of this machine has the address {endpoint.Address} of --listen");
+        while (IsAddressUnavailable(endpoint.Address) && !stop.IsCancellationRequested)
             await Task.Delay(500, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return !stop.IsCancellationRequested;
     }
@@ -39,7 +39,7 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
             if (isIPv6WithPort || text == $"{address.Address.MapToIPv4()}:{address.Port}") return address;
         }
 
-        throw failure(
+        throw createException(
             $"--listen needs an IP address and a port, such as 127.0.0.1:{examplePort} or [::1]:{examplePort}, "
             + $"not '{text}'");
     }
@@ -50,45 +50,46 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
     /// </summary>
     public SslStreamCertificateContext? LoadCertificate(string? file, string? keyFile)
     {
-        if (file is null) return keyFile is null ? null : throw failure("--tls-key needs --tls-cert");
+        if (file is null) return keyFile is null ? null : throw createException("--tls-key needs --tls-cert");
         try
         {
-            var text = Read(file, isSecret: false);
+            var text = ReadFile(file, isSecret: false);
             var chain = new X509Certificate2Collection();
             chain.ImportFromPem(text);
             if (keyFile is null && !text.Contains("PRIVATE KEY"))
-                throw failure($"{file} holds no private key; name the key's file with --tls-key");
-            var leaf = X509Certificate2.CreateFromPem(text, Read(keyFile ?? file, isSecret: true));
+                throw createException($"{file} holds no private key; name the key's file with --tls-key");
+            var leaf = X509Certificate2.CreateFromPem(text, ReadFile(keyFile ?? file, isSecret: true));
             return SslStreamCertificateContext.Create(leaf, chain, offline: true);
         }
         catch (Exception fault) when (fault is CryptographicException or ArgumentException or NotSupportedException)
         {
-            throw failure(
+            throw createException(
                 $"{file} must hold a PEM certificate, and {keyFile ?? file} its unencrypted PEM key: {fault.Message}");
         }
     }
 
     /// <summary>Reads a small text file. A secret file is rejected if every user may read or write it.</summary>
-    public string Read(string file, bool isSecret)
+    public string ReadFile(string file, bool isSecret)
     {
         try
         {
             using var stream = File.OpenRead(file);
-            if (isSecret && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(stream.SafeFileHandle) & Others) > 0)
-                throw failure($"every user has access to {file}; run 'chmod o= {file}'");
+            if (isSecret && !OperatingSystem.IsWindows()
+                && (File.GetUnixFileMode(stream.SafeFileHandle) & OtherUsersAccess) > 0)
+                throw createException($"every user has access to {file}; run 'chmod o= {file}'");
             var text = new char[MaxFileLength + 1];
             var length = new StreamReader(stream).ReadBlock(text);
             return length <= MaxFileLength ? new string(text, 0, length)
-                : throw failure($"{file} is longer than {MaxFileLength} bytes; is it the right file?");
+                : throw createException($"{file} is longer than {MaxFileLength} bytes; is it the right file?");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw failure($"cannot read {file} as user {Environment.UserName}: {fault.Message}");
+            throw createException($"cannot read {file} as user {Environment.UserName}: {fault.Message}");
         }
     }
 
     /// <summary>Whether no interface has the address, which is tested by binding a socket to it.</summary>
-    private static bool IsAbsent(IPAddress address)
+    private static bool IsAddressUnavailable(IPAddress address)
     {
         try
         {

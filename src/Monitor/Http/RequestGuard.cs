@@ -6,15 +6,16 @@ namespace Ocf.Monitor;
 internal sealed class RequestGuard(
     HttpSettings settings, Routes routes, ConnectionTable connections, TextWriter log, CancellationToken stopping)
 {
-    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-        + "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private const string ContentSecurityPolicy =
+        "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+            + "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private readonly SemaphoreSlim _documents = new(HttpLimits.Documents), _streams = new(HttpLimits.Streams);
+    private readonly SemaphoreSlim _documentSlots = new(HttpLimits.Documents), _streamSlots = new(HttpLimits.Streams);
 
     public async Task HandleAsync(HttpContext context)
     {
         var headers = context.Response.Headers;
-        headers.ContentSecurityPolicy = Policy;
+        headers.ContentSecurityPolicy = ContentSecurityPolicy;
         headers.XContentTypeOptions = "nosniff";
         headers.CacheControl = "no-store";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
@@ -43,7 +44,7 @@ internal sealed class RequestGuard(
                 code: 401, "send the monitor's token, as a bearer token or as any user's password");
         }
 
-        if (settings is { IsLoopback: true, Token: null } && CanBeRebound(request.Headers.Host.ToString()))
+        if (settings is { IsLoopback: true, Token: null } && AllowsDnsRebinding(request.Headers.Host.ToString()))
             return context.AnswerAsync(
                 code: 421, "without --token-file, the Host header must be localhost or an IP address");
         if (route is null) return context.AnswerAsync(code: 404, "no such route; docs/operate/http.md lists them");
@@ -54,20 +55,20 @@ internal sealed class RequestGuard(
         if (request.ContentLength > 0 || request.Headers.TransferEncoding.Count > 0)
             return context.AnswerAsync(code: 413, "a request may have no body");
         if (route.Kind == RouteKind.HealthCheck) return route.Handle(context);
-        return LimitAsync(context, route, route.Kind == RouteKind.Stream ? _streams : _documents);
+        return HandleWithinLimitAsync(context, route, route.Kind == RouteKind.Stream ? _streamSlots : _documentSlots);
     }
 
     /// <summary>
     /// Whether the Host header allows DNS rebinding, in which a web site points its own name at loopback and then reads
     /// the monitor through a visitor's browser.
     /// </summary>
-    private static bool CanBeRebound(string header)
+    private static bool AllowsDnsRebinding(string header)
     {
         var name = new HostString(header).Host.ToLowerInvariant();
         return name is not ("" or "localhost") && !IPAddress.TryParse(name, out _);
     }
 
-    private async Task LimitAsync(HttpContext context, Route route, SemaphoreSlim slots)
+    private async Task HandleWithinLimitAsync(HttpContext context, Route route, SemaphoreSlim slots)
     {
         if (!await slots.WaitAsync(0))
         {

@@ -21,7 +21,7 @@ internal static class Responses
     /// </summary>
     public static async Task WriteInChunksAsync(this Stream body, ReadOnlyMemory<byte> bytes, CancellationToken aborted)
     {
-        for (var at = 0; at < bytes.Length; at += HttpLimits.BufferBytes)
-            await body.WriteAsync(bytes[at..Math.Min(at + HttpLimits.BufferBytes, bytes.Length)], aborted);
+        for (var offset = 0; offset < bytes.Length; offset += HttpLimits.BufferBytes)
+            await body.WriteAsync(bytes[offset..Math.Min(offset + HttpLimits.BufferBytes, bytes.Length)], aborted);
     }
 }

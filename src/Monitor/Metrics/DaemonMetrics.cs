@@ -15,7 +15,7 @@ internal static class DaemonMetrics
             s => s.Inventory?.StartedAt / 1000.0),
         Number("ocf_config_revision", "The applied revision of the configuration.", s => s.Status.Details.Revision),
         new Metric("ocf_health", ["state"], "Whether the verdict of the status is ok, unknown, warning or critical.",
-            s => SamplesOf(s.Judge().Level)),
+            s => HealthLevelSamples(s.EvaluateHealth().Level)),
         Number("ocf_warnings", "The warnings of all members in the status.", s => s.Status.Warnings.Count()),
         new Metric("ocf_findings", ["code", "level", "node", "subject"], "How many such findings the status has.",
             CountFindings),
@@ -45,13 +45,13 @@ internal static class DaemonMetrics
     ];
 
     /// <summary>Returns one sample for each distinct finding, with the number of times that it occurs.</summary>
-    private static IEnumerable<Sample> CountFindings(Snapshot snapshot) => snapshot.Judge().Findings
+    private static IEnumerable<Sample> CountFindings(Snapshot snapshot) => snapshot.EvaluateHealth().Findings
         .Select(each => each.Finding)
         .CountBy(each => (each.Code, each.Level, each.Node, each.Subject))
         .Select(count => new Sample(
             count.Value, count.Key.Code, count.Key.Level.Word(), count.Key.Node, count.Key.Subject));
 
-    private static IEnumerable<Sample> SamplesOf(HealthLevel health) =>
+    private static IEnumerable<Sample> HealthLevelSamples(HealthLevel health) =>
         from level in Enum.GetValues<HealthLevel>()
         where level != HealthLevel.Inactive
         select new Sample(level == health, level.Word());

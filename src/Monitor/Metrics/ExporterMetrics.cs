@@ -15,44 +15,47 @@ internal static class ExporterMetrics
     public static IReadOnlyList<Metric> All { get; } =
     [
         new("ha_cluster_pacemaker_nodes", ["node", "status", "type"], "Whether the node has that status.",
-            s => s.Status.Nodes.SelectMany(node => Statuses(node, s.Status.Coordinator))),
+            s => s.Status.Nodes.SelectMany(node => StatusSamples(node, s.Status.Coordinator))),
         new("ha_cluster_pacemaker_resources",
             ["agent", "clone", "group", "managed", "node", "resource", "role", "status"],
             "Whether the instance or fence device has that status.",
-            s => Rows(s).SelectMany(row => row.Statuses())),
+            s => Rows(s).SelectMany(row => row.StatusSamples())),
         new("ha_cluster_pacemaker_fail_count", ["node", "resource"], "The fail count.", s =>
             from resource in s.Status.Resources
             from instance in resource.Instances
-            select new Sample(Unbounded(instance.FailCount), instance.Node, resource.Id)),
+            select new Sample(ScoreToDouble(instance.FailCount), instance.Node, resource.Id)),
         new("ha_cluster_pacemaker_migration_threshold", ["node", "resource"], "The fail count at which it leaves.", s =>
             from resource in s.Status.Resources
             from instance in resource.Instances
             select new Sample(
-                resource.MigrationThreshold is > 0 and var most ? most : Score.Infinity, instance.Node, resource.Id)),
+                resource.MigrationThreshold is > 0 and var threshold ? threshold : Score.Infinity, instance.Node,
+                resource.Id)),
         new("ha_cluster_pacemaker_location_constraints", ["constraint", "node", "resource", "role"],
             "The score of a location constraint, ban or move.", s =>
             from each in s.Status.Details.Bans.Concat(s.Status.Details.Moves).Concat(s.Preferences)
-            select new Sample(Unbounded(each.Score), each.Id, each.Node, each.Resource, RoleOf(each))),
+            select new Sample(ScoreToDouble(each.Score), each.Id, each.Node, each.Resource, RoleOf(each))),
         Number("ha_cluster_pacemaker_config_last_change", "When the configuration was changed, in Unix time.",
-            s => s.Status.Details.ChangedAt is > 0 and var at ? at : null),
+            s => s.Status.Details.ChangedAt is > 0 and var changedAt ? changedAt : null),
         Flag("ha_cluster_pacemaker_stonith_enabled", "Whether fencing is enabled.", s => s.Inventory?.IsFencingEnabled),
         Flag("ha_cluster_pacemaker_maintenance_mode_enabled", "Whether the whole cluster is in maintenance.",
             s => s.Inventory?.IsInMaintenance),
         Flag("ha_cluster_corosync_quorate", "Whether this partition has quorum.", s => s.Status.Details.IsQuorate),
-        new("ha_cluster_corosync_quorum_votes", ["type"], "The votes that are expected, present and needed.", Votes),
+        new("ha_cluster_corosync_quorum_votes", ["type"], "The votes that are expected, present and needed.",
+            VoteSamples),
         new("ha_cluster_corosync_member_votes", ["local", "node", "node_id"], "The votes of each member.", s =>
             from voter in s.Quorum?.Nodes ?? []
             join node in s.Status.Nodes on voter.Name equals node.Name
             where voter.IsMember
-            select new Sample(voter.Votes, Word(node.Name == s.Status.Details.Node), node.Name, IdOf(node))),
+            select new Sample(
+                voter.Votes, FormatFlag(node.Name == s.Status.Details.Node), node.Name, CorosyncIdOf(node))),
         new("ha_cluster_corosync_rings", ["node_id", "number", "ring_id"], "Whether a network has no impaired link.",
             s =>
             from node in s.Status.Nodes
             where node.Name == s.Status.Details.Node
-            from ring in Rings(s).Index()
-            select new Sample(ring.Item, IdOf(node), $"{ring.Index}", s.Status.ViewName)),
+            from ring in GetRingHealth(s).Index()
+            select new Sample(ring.Item, CorosyncIdOf(node), $"{ring.Index}", s.Status.ViewName)),
         Number("ha_cluster_corosync_ring_errors", "The networks with an impaired link.",
-            s => Rings(s) is [_, ..] rings ? rings.Count(isHealthy => !isHealthy) : null),
+            s => GetRingHealth(s) is [_, ..] rings ? rings.Count(isHealthy => !isHealthy) : null),
         new("ha_cluster_sbd_devices", ["device", "status"], "1 for each checked poison-pill device.", s =>
             from device in s.Status.Details.Devices
             where device.Agent is FencingDevice.PoisonPillAgent or "fence_sbd"
@@ -61,7 +64,7 @@ internal static class ExporterMetrics
     ];
 
     /// <summary>Returns the metrics that describe the scrape itself.</summary>
-    public static IReadOnlyList<Metric> OfScrape(TimeSpan duration) =>
+    public static IReadOnlyList<Metric> ForScrape(TimeSpan duration) =>
     [
         new("ha_cluster_scrape_success", ["collector"], "Whether the local node answers.",
             s => Collectors.Select(name => new Sample(s.IsAnswering, name))),
@@ -70,12 +73,12 @@ internal static class ExporterMetrics
     ];
 
     /// <summary>Corosync's ids begin at 1.</summary>
-    private static string IdOf(NodeSummary node) => $"{node.Number + 1}";
+    private static string CorosyncIdOf(NodeSummary node) => $"{node.Number + 1}";
 
-    private static string Word(bool flag) => flag ? "true" : "false";
+    private static string FormatFlag(bool flag) => flag ? "true" : "false";
 
     /// <summary>Converts an infinite score to a floating-point infinity of the same sign.</summary>
-    private static double Unbounded(int score) =>
+    private static double ScoreToDouble(int score) =>
         Math.Abs(score) < Score.Infinity ? score : score * double.PositiveInfinity;
 
     private static string RoleOf(LocationSummary location)
@@ -85,7 +88,7 @@ internal static class ExporterMetrics
         return location.Id.StartsWith("cli-", StringComparison.Ordinal) ? "started" : "";
     }
 
-    private static IEnumerable<Sample> Statuses(NodeSummary node, string coordinator)
+    private static IEnumerable<Sample> StatusSamples(NodeSummary node, string coordinator)
     {
         (string Name, bool Holds)[] statuses =
         [
@@ -98,7 +101,7 @@ internal static class ExporterMetrics
         return statuses.Select(each => new Sample(each.Holds, node.Name, each.Name, type));
     }
 
-    private static IEnumerable<Sample> Votes(Snapshot snapshot)
+    private static IEnumerable<Sample> VoteSamples(Snapshot snapshot)
     {
         if (snapshot.Quorum is not { ExpectedVotes: var expected, PresentVotes: var present }) return [];
         var needed = IsTwoNode(snapshot) ? 1 : expected / 2 + 1;
@@ -115,7 +118,7 @@ internal static class ExporterMetrics
     /// <summary>
     /// Returns whether each network is healthy. The result is empty if the node receives heartbeats from no peer.
     /// </summary>
-    private static bool[] Rings(Snapshot snapshot) =>
+    private static bool[] GetRingHealth(Snapshot snapshot) =>
     [
         .. from link in PeerLink.AllOf(snapshot)
            where link.IsImpaired is not null
@@ -129,27 +132,29 @@ internal static class ExporterMetrics
     /// </summary>
     private static IEnumerable<Row> Rows(Snapshot snapshot)
     {
-        var rows = ResourceRow.AllOf(snapshot.Status).ToLookup(row => row.Resource.Id);
+        var rows = ResourceRow.ListRows(snapshot.Status).ToLookup(row => row.Resource.Id);
         foreach (var (resource, target) in ResourceMetrics.WithTargets(snapshot))
         {
-            var own = rows[resource.Id];
-            foreach (var row in own) yield return Row.Of(row);
+            var resourceRows = rows[resource.Id];
+            foreach (var row in resourceRows) yield return Row.From(row);
             // A resource that runs nowhere has a row without a node already.
-            if (own.Count() < target?.Instances && own.First().Node != "" && snapshot.Status.IsComplete)
-                yield return Row.Of(new ResourceRow(snapshot.Status, resource with { Instances = [] }, active: null));
+            if (resourceRows.Count() < target?.Instances && resourceRows.First().Node != ""
+                && snapshot.Status.IsComplete)
+                yield return Row.From(
+                    new ResourceRow(snapshot.Status, resource with { Instances = [] }, activeInstance: null));
         }
 
         foreach (var device in snapshot.Status.Details.Devices)
             if (device.Agent != FencingDevice.WatchdogAgent)
-                yield return Row.Of(device);
+                yield return Row.From(device);
     }
 
     /// <summary>One entry of the resources metric. It is exported as one series for each status.</summary>
     private sealed record Row(string[] Labels, bool IsActive, bool IsFailed, bool IsBlocked)
     {
-        public static Row Of(ResourceRow row) => new(
+        public static Row From(ResourceRow row) => new(
             [
-                row.Resource.Agent, row.Resource.InClone?.Id ?? "", row.Group, Word(row.IsManaged), row.Node,
+                row.Resource.Agent, row.Resource.InClone?.Id ?? "", row.Group, FormatFlag(row.IsManaged), row.Node,
                 row.Resource.Id, RoleOf(row),
             ],
             row.Node != "", row.IsFailed, row.IsBlocked);
@@ -158,11 +163,11 @@ internal static class ExporterMetrics
         /// Presents a fence device as a resource, as Pacemaker does. The node is empty, because Ocf's devices run on no
         /// particular node.
         /// </summary>
-        public static Row Of(DeviceSummary device) => new(
+        public static Row From(DeviceSummary device) => new(
             [$"stonith:{device.Agent}", "", "", "true", "", device.Id, "started"],
             device.IsUsable == true, device.Problem != "", IsBlocked: false);
 
-        public Sample[] Statuses() =>
+        public Sample[] StatusSamples() =>
         [
             new(IsActive, [.. Labels, "active"]), new(IsFailed, [.. Labels, "failed"]),
             new(IsBlocked, [.. Labels, "blocked"]), new(false, [.. Labels, "orphaned"]),

@@ -21,21 +21,21 @@ internal sealed record FamilyText(Sample[] Samples, ReadOnlyMemory<byte> Bytes);
 internal abstract record Family(string Name, string[] Labels, string Help)
 {
     /// <summary>Renders the family's series for a snapshot in Prometheus's text format.</summary>
-    /// <param name="last">
+    /// <param name="previous">
     /// The previous text. It is returned if no sample has changed, because comparing costs far less than rendering.
     /// </param>
-    public abstract Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last);
+    public abstract Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? previous);
 
     /// <summary>
     /// Renders one family in the text format. A new registry is used each time, so that no series outlives what it
     /// describes. It holds only one family, so that it can be collected before the next is built.
     /// </summary>
-    protected static async Task<ReadOnlyMemory<byte>> ExportAsync(Action<MetricFactory> collect, FamilyText? last)
+    protected static async Task<ReadOnlyMemory<byte>> ExportAsync(Action<MetricFactory> collect, FamilyText? previous)
     {
         var registry = Metrics.NewCustomRegistry();
         collect(Metrics.WithCustomRegistry(registry));
         // Start with a sixteenth more than the previous size, so that the buffer rarely has to grow.
-        using var text = new MemoryStream((last?.Bytes.Length ?? 0) / 16 * 17);
+        using var text = new MemoryStream((previous?.Bytes.Length ?? 0) / 16 * 17);
         await registry.CollectAndExportAsTextAsync(text);
         return text.GetBuffer().AsMemory(0, (int)text.Length);
     }
@@ -45,7 +45,8 @@ internal abstract record Family(string Name, string[] Labels, string Help)
 internal sealed record Metric(string Name, string[] Labels, string Help, Func<Snapshot, IEnumerable<Sample>> Read)
     : Family(Name, Labels, Help)
 {
-    private static readonly EqualityComparer<Sample> Same = EqualityComparer<Sample>.Create((a, b) => a.IsSameAs(b));
+    private static readonly EqualityComparer<Sample> SampleComparer =
+        EqualityComparer<Sample>.Create((a, b) => a.IsSameAs(b));
 
     public static Metric Number(string name, string help, Func<Snapshot, double?> read) =>
         new(name, Labels: [], help, snapshot => [new(read(snapshot))]);
@@ -53,11 +54,11 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
     public static Metric Flag(string name, string help, Func<Snapshot, bool?> read) =>
         new(name, Labels: [], help, snapshot => [new(read(snapshot))]);
 
-    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last)
+    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? previous)
     {
-        if (last is not null && Read(snapshot).SequenceEqual(last.Samples, Same)) return last;
+        if (previous is not null && Read(snapshot).SequenceEqual(previous.Samples, SampleComparer)) return previous;
         Sample[] samples = [.. Read(snapshot)];
-        return new FamilyText(samples, await ExportAsync(factory => Collect(samples, factory), last));
+        return new FamilyText(samples, await ExportAsync(factory => Collect(samples, factory), previous));
     }
 
     private void Collect(Sample[] samples, MetricFactory factory)
@@ -87,8 +88,8 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
 internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, LatencySummary?> Read)
     : Family(Name, Labels: [], Help)
 {
-    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last) =>
-        new(Samples: [], await ExportAsync(factory => Collect(snapshot, factory), last));
+    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? previous) =>
+        new(Samples: [], await ExportAsync(factory => Collect(snapshot, factory), previous));
 
     /// <summary>
     /// Rebuilds the histogram from the node's totals, because the library accepts only observations. Each bucket gets
@@ -101,13 +102,13 @@ internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, La
         double[] bounds = [.. latency.Buckets.Select(each => each.UpTo.TotalSeconds)];
         // The overflow bucket has no upper bound, so it gets one that no observation can exceed.
         double[] edges = [0, .. bounds, bounds[^1] + sum];
-        long[] totals = [0, .. latency.Buckets.Select(each => each.Count), latency.Count];
+        long[] cumulativeCounts = [0, .. latency.Buckets.Select(each => each.Count), latency.Count];
         var buckets = Enumerable.Range(0, edges.Length - 1)
-            .Select(i => (Low: edges[i], High: edges[i + 1], Count: totals[i + 1] - totals[i]))
+            .Select(i => (Low: edges[i], High: edges[i + 1], Count: cumulativeCounts[i + 1] - cumulativeCounts[i]))
             .Where(each => each.Count > 0).ToList();
-        var least = buckets.Sum(each => each.Low * each.Count);
+        var minSum = buckets.Sum(each => each.Low * each.Count);
         var maxSum = buckets.Sum(each => each.High * each.Count);
-        var fraction = (sum - least) / (maxSum - least);
+        var fraction = (sum - minSum) / (maxSum - minSum);
         var histogram = factory.CreateHistogram(Name, Help, new HistogramConfiguration { Buckets = bounds });
         foreach (var (low, high, count) in buckets)
         {

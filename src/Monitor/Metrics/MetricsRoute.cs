@@ -7,13 +7,13 @@ namespace Ocf.Monitor;
 /// <summary>
 /// Serves <c>/metrics</c>. The text is rendered once for each snapshot of the node, and shared between scrapes.
 /// </summary>
-/// <param name="own">Metrics of the monitor, which are served also while the node does not answer.</param>
-internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Family> own, TimeProvider clock)
+/// <param name="monitorFamilies">Metrics of the monitor, which are served also while the node does not answer.</param>
+internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Family> monitorFamilies, TimeProvider clock)
 {
-    private readonly SemaphoreSlim _rendering = new(1);
-    private (ClusterStatus? Reading, FamilyText[] Texts) _last = (null, []);
+    private readonly SemaphoreSlim _renderLock = new(1);
+    private (ClusterStatus? Reading, FamilyText[] Texts) _cache = (null, []);
 
-    public static IReadOnlyList<Family> OfNode { get; } =
+    public static IReadOnlyList<Family> NodeFamilies { get; } =
     [
         .. MembershipMetrics.All, .. ResourceMetrics.All, .. DatabaseMetrics.All, .. RedundancyMetrics.All,
         .. DaemonMetrics.All, .. ExporterMetrics.All,
@@ -32,32 +32,32 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
         }
 
         response.Headers.ContentEncoding = "gzip";
-        await using var packed = new GZipStream(response.Body, CompressionLevel.Fastest, leaveOpen: true);
-        await WriteAsync(packed, context.RequestAborted);
+        await using var compressed = new GZipStream(response.Body, CompressionLevel.Fastest, leaveOpen: true);
+        await WriteAsync(compressed, context.RequestAborted);
     }
 
     private async Task WriteAsync(Stream output, CancellationToken cancellation)
     {
         var began = clock.GetTimestamp();
         var snapshot = await observer.GetAsync(cancellation);
-        var shared = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
-        var fresh = await RenderAsync(
-            [.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, last: []);
-        foreach (var text in fresh.Concat(shared)) await output.WriteInChunksAsync(text.Bytes, cancellation);
+        var nodeTexts = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
+        var monitorTexts = await RenderAsync(
+            [.. monitorFamilies, .. ExporterMetrics.ForScrape(clock.GetElapsedTime(began))], snapshot, last: []);
+        foreach (var text in monitorTexts.Concat(nodeTexts)) await output.WriteInChunksAsync(text.Bytes, cancellation);
     }
 
     private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
     {
-        await _rendering.WaitAsync(cancellation);
+        await _renderLock.WaitAsync(cancellation);
         try
         {
-            if (!ReferenceEquals(_last.Reading, snapshot.Status))
-                _last = (snapshot.Status, await RenderAsync(OfNode, snapshot, _last.Texts));
-            return _last.Texts;
+            if (!ReferenceEquals(_cache.Reading, snapshot.Status))
+                _cache = (snapshot.Status, await RenderAsync(NodeFamilies, snapshot, _cache.Texts));
+            return _cache.Texts;
         }
         finally
         {
-            _rendering.Release();
+            _renderLock.Release();
         }
     }
 

@@ -8,7 +8,7 @@ internal sealed record Deliveries(bool? IsSnmpConnected, bool IsAlerting, IReadO
 /// <summary>Metrics of the monitor itself, which are available even if the node does not answer.</summary>
 internal static class MonitorMetrics
 {
-    public static IReadOnlyList<Family> Of(IClusterObserver observer, Func<Deliveries> deliveries) =>
+    public static IReadOnlyList<Family> Create(IClusterObserver observer, Func<Deliveries> deliveries) =>
     [
         Flag("ocf_up", "Whether the local node answers. If not, all that it reports is absent.", s => s.IsAnswering),
         Number("ocf_event_sequence", "The sequence number of the newest event.", _ => observer.LastSequence),

@@ -12,7 +12,7 @@ namespace Ocf.Monitor;
 internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? IsImpaired, double? LossRatio)
 {
     /// <summary>The number of recent heartbeats over which losses are counted.</summary>
-    private const double Beats = BeatHistory.KeptBeats;
+    private const double HeartbeatWindow = BeatHistory.KeptBeats;
 
     private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
         snapshot.Peers.SelectMany(peer => peer.Networks).Select(each => each.Network).Distinct().DefaultIfEmpty("");
@@ -21,15 +21,15 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
         from network in NetworksOf(snapshot)
         from peer in snapshot.Peers
         where !peer.IsRouter
-        select Of(peer, network);
+        select Create(peer, network);
 
-    private static PeerLink Of(PeerEvidence peer, string name)
+    private static PeerLink Create(PeerEvidence peer, string networkName)
     {
-        if (!peer.IsHeard) return new(peer.Node, name, IsUp: false, IsImpaired: null, LossRatio: null);
-        if (peer.Networks.FirstOrDefault(each => each.Network == name) is not { } network)
-            return new(peer.Node, name, IsUp: true, peer.IsImpaired, peer.Missed / Beats);
+        if (!peer.IsHeard) return new(peer.Node, networkName, IsUp: false, IsImpaired: null, LossRatio: null);
+        if (peer.Networks.FirstOrDefault(each => each.Network == networkName) is not { } network)
+            return new(peer.Node, networkName, IsUp: true, peer.IsImpaired, peer.Missed / HeartbeatWindow);
         var isUp = network.Condition != NetworkCondition.Down;
         var isImpaired = peer.IsImpaired || network.Complaint is not null;
-        return new(peer.Node, name, isUp, isImpaired, network.Missed / Beats);
+        return new(peer.Node, networkName, isUp, isImpaired, network.Missed / HeartbeatWindow);
     }
 }

@@ -8,7 +8,7 @@ namespace Ocf.Monitor;
 /// <summary>Metrics of resources and their failures.</summary>
 internal static class ResourceMetrics
 {
-    private static readonly Dictionary<ResourceState, string> States = Enum.GetValues<ResourceState>()
+    private static readonly Dictionary<ResourceState, string> StateLabels = Enum.GetValues<ResourceState>()
         .ToDictionary(state => state, state => JsonNamingPolicy.KebabCaseLower.ConvertName(state.ToString()));
 
     public static IReadOnlyList<Metric> All { get; } =
@@ -23,7 +23,7 @@ internal static class ResourceMetrics
             from resource in s.Status.Resources
             from instance in resource.Instances
             where instance.State != ResourceState.Stopped
-            select new Sample(1, resource.Id, instance.Node, States[instance.State])),
+            select new Sample(1, resource.Id, instance.Node, StateLabels[instance.State])),
         new("ocf_resource_degraded", ["resource", "node"], "1 for each instance that runs, but not as it should.", s =>
             from resource in s.Status.Resources
             from instance in resource.Instances
@@ -35,18 +35,18 @@ internal static class ResourceMetrics
             from instance in resource.Instances
             select new Sample(instance.FailCount, resource.Id, instance.Node)),
         new("ocf_resource_running_instances", ["resource"], "The instances that are known to run, in any role.",
-            s => Counted(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
+            s => CountableResources(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
         new("ocf_resource_wanted_instances", ["resource"], "Those that should run; 0 if disabled or at another site.",
             s =>
-            from each in WantedHere(s)
+            from each in WithSiteTargets(s)
             select new Sample(WantedInstances(each.Resource, each.Target), each.Resource.Id)),
         new("ocf_clone_promoted_instances", ["clone"], "The promoted instances of a promotable clone.", s =>
-            from resource in Counted(s)
+            from resource in CountableResources(s)
             where resource.InClone is { IsPromotable: true }
             group resource by resource.InClone?.Id into members
             select new Sample(CountPromoted(members), members.Key)),
         new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
-            from each in WantedHere(s)
+            from each in WithSiteTargets(s)
             where each.Resource.InClone is { IsPromotable: true }
             group each.Resource.IsDisabled ? 0 : each.Target?.Promoted by each.Resource.InClone?.Id into wanted
             select new Sample(wanted.Min(), wanted.Key)),
@@ -63,10 +63,10 @@ internal static class ResourceMetrics
     /// Returns each resource with its wanted instance counts at this site. As in the health verdict, a role is not
     /// wanted here if another site holds its ticket.
     /// </summary>
-    private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WantedHere(Snapshot snapshot) =>
+    private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithSiteTargets(Snapshot snapshot) =>
         WithTargets(snapshot).LeftJoin(
             snapshot.Status.Facts.Targets, each => each.Resource.Group, each => each.Group,
-            (each, here) => (each.Resource, (here, each.Target) switch
+            (each, siteTarget) => (each.Resource, (siteTarget, each.Target) switch
             {
                 ({ ToStart: TicketLack.Elsewhere }, _) =>
                     new CloneTarget(each.Resource.Group, Instances: 0, Promoted: 0),
@@ -75,7 +75,7 @@ internal static class ResourceMetrics
             }));
 
     /// <summary>Returns the resources, or none while a member has not reported, because counts would be low.</summary>
-    private static IReadOnlyList<ResourceSummary> Counted(Snapshot snapshot) =>
+    private static IReadOnlyList<ResourceSummary> CountableResources(Snapshot snapshot) =>
         snapshot.Status.IsComplete ? snapshot.Status.Resources : [];
 
     /// <summary>

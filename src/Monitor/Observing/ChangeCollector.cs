@@ -24,10 +24,10 @@ internal sealed class ChangeCollector
     private readonly TimeSpan _timeout;
     private readonly TextWriter _log;
     private readonly HistoryPosition _position;
-    private readonly SemaphoreSlim _adding = new(1);
+    private readonly SemaphoreSlim _addLock = new(1);
     private bool _hasEnded;
     private volatile string _problem = "";
-    private bool _isOfEarlierRelease;
+    private bool _isEarlierRelease;
 
     // Null after the first answer.
     private long? _waitingSince;
@@ -61,9 +61,9 @@ internal sealed class ChangeCollector
         }
         finally
         {
-            await _adding.WaitAsync(CancellationToken.None);
+            await _addLock.WaitAsync(CancellationToken.None);
             _hasEnded = true;
-            _adding.Release();
+            _addLock.Release();
             _journal?.Dispose();
         }
     }
@@ -74,7 +74,7 @@ internal sealed class ChangeCollector
     public async Task AddAsync(IReadOnlyList<Change> changes)
     {
         if (changes.Count == 0) return;
-        await _adding.WaitAsync();
+        await _addLock.WaitAsync();
         try
         {
             if (_hasEnded) return;
@@ -82,18 +82,19 @@ internal sealed class ChangeCollector
             if (_journal is not null) await _journal.AppendAsync(entries);
             foreach (var entry in entries) _feed.Add(entry);
             // A change without a node sequence number was created by the monitor itself, so it is logged here.
-            foreach (var own in changes.Where(change => change.NodeSequence == 0)) await _log.WriteLineAsync(own.Text);
+            foreach (var monitorChange in changes.Where(change => change.NodeSequence == 0))
+                await _log.WriteLineAsync(monitorChange.Text);
         }
         finally
         {
-            _adding.Release();
+            _addLock.Release();
         }
     }
 
     private async Task CollectAsync(CancellationToken stop)
     {
         if (_journal is { IsDamaged: true })
-            await AddAsync([_position.Gap("has a damaged event file, so changes may be missing or repeated")]);
+            await AddAsync([_position.CreateGap("has a damaged event file, so changes may be missing or repeated")]);
         while (true)
         {
             try
@@ -118,34 +119,34 @@ internal sealed class ChangeCollector
     private async Task<bool> FollowAsync(CancellationToken stop)
     {
         using var connection = await AwaitNodeAsync(_cluster.ConnectAsync(stop));
-        await connection.AskAsync(_position.Next, stop);
+        await connection.SendAsync(_position.NextRequest, stop);
         var response = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
             ?? throw new NodeUnavailableException("the node ended before it answered");
-        var wasOfEarlierRelease = _isOfEarlierRelease;
+        var wasEarlierRelease = _isEarlierRelease;
         // A node of an earlier release does not know the request, and answers that it is invalid.
-        _isOfEarlierRelease = response.Status == ClientStatus.Invalid;
-        if (_isOfEarlierRelease)
+        _isEarlierRelease = response.Status == ClientStatus.Invalid;
+        if (_isEarlierRelease)
         {
             _problem = "";
             _waitingSince = null;
             await AddAsync(_position.OnAnswered());
-            if (!wasOfEarlierRelease)
-                await AddAsync([_position.Gap("runs an earlier release, and reports no changes")]);
+            if (!wasEarlierRelease)
+                await AddAsync([_position.CreateGap("runs an earlier release, and reports no changes")]);
             return false;
         }
 
         var batches = 0;
-        while (Connection.Accept(response) is { Answer: ChangeBatch batch, IsLast: var isLast })
+        while (Connection.EnsureAccepted(response) is { Answer: ChangeBatch batch, IsLast: var isLast })
         {
             _problem = "";
             _waitingSince = null;
             await AddAsync(_position.OnBatch(batch));
             if (isLast) return false;
             using var silence = new CancellationTokenSource(_timeout, _cluster.Time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token);
+            using var stopOrSilence = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token);
             try
             {
-                response = await connection.ReadAnyAsync(either.Token);
+                response = await connection.ReadAnyAsync(stopOrSilence.Token);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
@@ -180,10 +181,10 @@ internal sealed class ChangeCollector
 
     private async Task OnUnresponsiveAsync(string problem)
     {
-        var before = _problem;
+        var previousProblem = _problem;
         _problem = problem;
         if (_waitingSince is not { } since || _cluster.Time.GetElapsedTime(since) >= StartGrace)
             await AddAsync(_position.OnUnresponsive(problem));
-        else if (problem != before) await _log.WriteLineAsync($"waiting for the node: {problem}");
+        else if (problem != previousProblem) await _log.WriteLineAsync($"waiting for the node: {problem}");
     }
 }

@@ -13,23 +13,23 @@ internal sealed class ChangeFeed
 
     private readonly Lock _gate = new();
     private readonly FeedEntry[] _ring = new FeedEntry[Capacity];
-    private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long _last;
+    private TaskCompletionSource _entryAdded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _lastSequence;
     private int _count;
 
-    public long LastSequence => Volatile.Read(ref _last);
+    public long LastSequence => Volatile.Read(ref _lastSequence);
 
     /// <param name="entry">The first entry may have any sequence number. Later ones must be consecutive.</param>
     public void Add(FeedEntry entry)
     {
         lock (_gate)
         {
-            if (_count > 0) ArgumentOutOfRangeException.ThrowIfNotEqual(entry.Sequence, _last + 1);
+            if (_count > 0) ArgumentOutOfRangeException.ThrowIfNotEqual(entry.Sequence, _lastSequence + 1);
             _ring[entry.Sequence % Capacity] = entry;
-            _last = entry.Sequence;
+            _lastSequence = entry.Sequence;
             _count = Math.Min(Capacity, _count + 1);
-            _grown.SetResult();
-            _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _entryAdded.SetResult();
+            _entryAdded = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
     }
 
@@ -42,35 +42,36 @@ internal sealed class ChangeFeed
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();
-            if (Next(after, out var grown) is { } entry)
+            if (FindNext(after, out var entryAdded) is { } entry)
             {
                 after = entry.Sequence;
                 yield return entry;
             }
             else
             {
-                await grown.WaitAsync(cancellation).ConfigureAwait(false);
+                await entryAdded.WaitAsync(cancellation).ConfigureAwait(false);
             }
         }
     }
 
     /// <summary>
     /// Returns the entry after a sequence number, or a gap entry if that is not in the buffer. Returns null if there is
-    /// no newer entry yet; <paramref name="grown"/> completes when one is added.
+    /// no newer entry yet; <paramref name="entryAdded"/> completes when one is added.
     /// </summary>
-    private FeedEntry? Next(long after, out Task grown)
+    private FeedEntry? FindNext(long after, out Task entryAdded)
     {
         lock (_gate)
         {
-            grown = _grown.Task;
-            if (_count == 0 || after == _last) return null;
-            var dropped = _last - _count;
-            if (after >= dropped && after < _last) return _ring[(after + 1) % Capacity];
-            var oldest = _ring[(dropped + 1) % Capacity].Change;
-            var missed = Math.Max(0, dropped - after);
+            entryAdded = _entryAdded.Task;
+            if (_count == 0 || after == _lastSequence) return null;
+            var lastDropped = _lastSequence - _count;
+            if (after >= lastDropped && after < _lastSequence) return _ring[(after + 1) % Capacity];
+            var oldest = _ring[(lastDropped + 1) % Capacity].Change;
+            var missed = Math.Max(0, lastDropped - after);
             var text = missed > 0 ? $"{missed} changes are no longer kept" : "the sequence numbers have begun anew";
             return new(
-                dropped, new Change(ChangeKind.Gap, Node: "", Subject: "", State: "", text, oldest.At, Count: missed));
+                lastDropped,
+                new Change(ChangeKind.Gap, Node: "", Subject: "", State: "", text, oldest.At, Count: missed));
         }
     }
 }

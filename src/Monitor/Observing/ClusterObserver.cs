@@ -21,27 +21,28 @@ internal sealed class ClusterObserver : IClusterObserver
     private readonly VerdictChanges _verdicts;
     private readonly ChangeFeed _feed = new();
     private readonly ChangeCollector _collector;
-    private readonly Explanations _explanations;
-    private readonly CheckedIds _checked;
-    private readonly SharedReading _whole, _health;
+    private readonly ExplanationCache _explanations;
+    private readonly RecentHealthCheckIds _checkedIds;
+    private readonly SnapshotCache _fullSnapshots, _healthSnapshots;
 
     /// <param name="timeout">How long the node may take to answer; three seconds by default.</param>
     /// <exception cref="MonitorFailure">The state directory cannot be used.</exception>
     public ClusterObserver(Cluster cluster, string? stateDirectory, TextWriter log, TimeSpan? timeout = null)
     {
-        var limit = timeout ?? TimeSpan.FromSeconds(3);
+        var answerTimeout = timeout ?? TimeSpan.FromSeconds(3);
         var journal = stateDirectory is null ? null : new FeedJournal(stateDirectory, log);
         _time = cluster.Time;
         _verdicts = new VerdictChanges(cluster.Time);
         foreach (var entry in journal?.Entries ?? []) _verdicts.Restore(entry.Change);
-        _collector = new ChangeCollector(cluster, _feed, journal, limit, log);
-        _explanations = new Explanations(cluster, limit);
-        _checked = new CheckedIds(cluster.Time);
-        _whole = Share((last, stop) => SnapshotReader.ReadAsync(cluster, last, stop));
-        _health = Share((_, stop) => SnapshotReader.ReadHealthAsync(cluster, _checked.Recent(), stop));
+        _collector = new ChangeCollector(cluster, _feed, journal, answerTimeout, log);
+        _explanations = new ExplanationCache(cluster, answerTimeout);
+        _checkedIds = new RecentHealthCheckIds(cluster.Time);
+        _fullSnapshots = CreateSharedReader((last, stop) => SnapshotReader.ReadAsync(cluster, last, stop));
+        _healthSnapshots =
+            CreateSharedReader((_, stop) => SnapshotReader.ReadHealthAsync(cluster, _checkedIds.GetRecent(), stop));
 
-        SharedReading Share(Func<Snapshot, CancellationToken, Task<Snapshot>> read) =>
-            new(read, _feed, _collector, limit, cluster.Time);
+        SnapshotCache CreateSharedReader(Func<Snapshot, CancellationToken, Task<Snapshot>> read) =>
+            new(read, _feed, _collector, answerTimeout, cluster.Time);
     }
 
     public long LastSequence => _feed.LastSequence;
@@ -50,7 +51,7 @@ internal sealed class ClusterObserver : IClusterObserver
     public Task RunAsync(CancellationToken stop) => _collector.RunAsync(stop);
 
     /// <summary>Adds the changes of the health and of the forecast to the feed until it is cancelled.</summary>
-    public async Task JudgeAsync(CancellationToken stop)
+    public async Task WatchVerdictsAsync(CancellationToken stop)
     {
         while (true)
         {
@@ -67,17 +68,17 @@ internal sealed class ClusterObserver : IClusterObserver
     public IAsyncEnumerable<FeedEntry> FollowAsync(long after, CancellationToken cancellation) =>
         _feed.FollowAsync(after, cancellation);
 
-    public Task<Snapshot> GetAsync(CancellationToken cancellation) => _whole.GetAsync(_ => true, cancellation);
+    public Task<Snapshot> GetAsync(CancellationToken cancellation) => _fullSnapshots.GetAsync(_ => true, cancellation);
 
     public Task<Snapshot> GetHealthAsync(string id, CancellationToken cancellation)
     {
-        _checked.Add(id);
-        return _health.GetAsync(Covers, cancellation);
+        _checkedIds.Add(id);
+        return _healthSnapshots.GetAsync(IncludesId, cancellation);
 
-        bool Covers(Snapshot snapshot)
+        bool IncludesId(Snapshot snapshot)
         {
-            _checked.Add(id); // Add the id again, because it has expired if this process was frozen meanwhile.
-            return snapshot.Only?.Contains(id) != false;
+            _checkedIds.Add(id); // Add the id again, because it has expired if this process was frozen meanwhile.
+            return snapshot.HealthCheckIds?.Contains(id) != false;
         }
     }
 

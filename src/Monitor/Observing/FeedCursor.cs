@@ -10,7 +10,7 @@ internal sealed class FeedCursor
 {
     private readonly string? _path;
     private readonly TextWriter _log;
-    private readonly long _since;
+    private readonly long _sinceUnixMs;
     private bool _hasFailed;
 
     /// <param name="path">The cursor's file; null to persist nothing.</param>
@@ -20,7 +20,7 @@ internal sealed class FeedCursor
     {
         _path = path;
         _log = log;
-        (Sequence, Position, _since) = Load(position) ?? (0, position, since.ToUnixTimeMilliseconds());
+        (Sequence, Position, _sinceUnixMs) = Load(position) ?? (0, position, since.ToUnixTimeMilliseconds());
         Save(Sequence, Position);
     }
 
@@ -35,7 +35,7 @@ internal sealed class FeedCursor
     /// the clock has been set back before the cursor's start, everything is reported.
     /// </summary>
     public bool ShouldReport(FeedEntry entry, DateTimeOffset now) =>
-        entry.Change.At >= _since || now.ToUnixTimeMilliseconds() < _since;
+        entry.Change.At >= _sinceUnixMs || now.ToUnixTimeMilliseconds() < _sinceUnixMs;
 
     /// <summary>
     /// Saves the cursor by overwriting a fixed-length line in place, so that a crash leaves no empty file.
@@ -44,7 +44,7 @@ internal sealed class FeedCursor
     {
         Sequence = sequence;
         Position = position;
-        var line = Encoding.ASCII.GetBytes($"{sequence:D19} {position:D19} {_since:D19}\n");
+        var line = Encoding.ASCII.GetBytes($"{sequence:D19} {position:D19} {_sinceUnixMs:D19}\n");
         Write(FileMode.OpenOrCreate, file =>
         {
             RandomAccess.Write(file, line, 0);
@@ -55,7 +55,7 @@ internal sealed class FeedCursor
     /// <summary>
     /// Flushes the cursor to disk. Without this, the last messages may be repeated after a power loss.
     /// </summary>
-    public void Sync() => Write(FileMode.Open, FileSync.Content);
+    public void Sync() => Write(FileMode.Open, FileSync.SyncFile);
 
     private void Write(FileMode mode, Action<SafeFileHandle> write)
     {
@@ -74,9 +74,9 @@ internal sealed class FeedCursor
 
     /// <summary>
     /// Returns the stored message number, position and start time, or null if there is no usable file.
-    /// <paramref name="end"/> is the current end of the feed.
+    /// <paramref name="feedEnd"/> is the current end of the feed.
     /// </summary>
-    private (long, long, long)? Load(long end)
+    private (long, long, long)? Load(long feedEnd)
     {
         if (!File.Exists(_path)) return null;
         try
@@ -84,9 +84,10 @@ internal sealed class FeedCursor
             long[] numbers = [.. File.ReadAllText(_path).Split(' ').Select(long.Parse)];
             if (numbers is not [var sequence, var position, var since]) throw new FormatException();
             if (sequence < 0 || sequence >= uint.MaxValue || position < 0) throw new FormatException();
-            if (position <= end) return (sequence, position, since);
+            if (position <= feedEnd) return (sequence, position, since);
             _log.WriteLine($"{_path}: the feed has lost its end, so the number {sequence + 1} is skipped");
-            return (sequence + 1, end, new DateTimeOffset(File.GetLastWriteTimeUtc(_path)).ToUnixTimeMilliseconds());
+            return (sequence + 1, feedEnd,
+                new DateTimeOffset(File.GetLastWriteTimeUtc(_path)).ToUnixTimeMilliseconds());
         }
         catch (Exception fault) when (
             fault is IOException or UnauthorizedAccessException or FormatException or OverflowException)

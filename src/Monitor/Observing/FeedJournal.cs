@@ -26,11 +26,11 @@ internal sealed class FeedJournal : IDisposable
     private readonly Queue<FeedEntry> _entries = new();
     private readonly string _path;
     private readonly TextWriter _log;
-    private readonly FileStream _lock;
+    private readonly FileStream _lockFile;
 
     // The background task that writes, or null while there is nothing to write.
     private Task? _writer;
-    private long _unwritten;
+    private long _unwrittenCount;
 
     // Null if the file must be written anew, because its end may be torn.
     private long? _recordsInFile;
@@ -44,7 +44,7 @@ internal sealed class FeedJournal : IDisposable
         try
         {
             Directory.CreateDirectory(directory);
-            _lock = Open(_path + ".lock", FileMode.OpenOrCreate);
+            _lockFile = Open(_path + ".lock", FileMode.OpenOrCreate);
             IsDamaged = File.Exists(_path) && !TryLoad(File.ReadAllBytes(_path));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
@@ -68,8 +68,8 @@ internal sealed class FeedJournal : IDisposable
         Task writer;
         lock (_entries)
         {
-            foreach (var entry in entries) Keep(entry);
-            _unwritten += entries.Count;
+            foreach (var entry in entries) Retain(entry);
+            _unwrittenCount += entries.Count;
             if (_writer is not null) return;
             writer = Task.Run(WriteAll);
             _writer = writer;
@@ -81,7 +81,7 @@ internal sealed class FeedJournal : IDisposable
     public void Dispose()
     {
         _writer?.Wait(MaxFinalWait);
-        _lock.Dispose();
+        _lockFile.Dispose();
     }
 
     /// <summary>
@@ -116,24 +116,24 @@ internal sealed class FeedJournal : IDisposable
         }
 
         file.Flush();
-        FileSync.Content(file.SafeFileHandle);
+        FileSync.SyncFile(file.SafeFileHandle);
     }
 
     /// <summary>Loads records up to the first damaged one. Returns whether the whole file was valid.</summary>
     private bool TryLoad(ReadOnlySpan<byte> rest)
     {
-        long? last = null;
+        long? previousSequence = null;
         while (rest.Length >= HeaderLength)
         {
             if (ClientFrames.LengthOf(rest[FrameOffset..], rest.Length - HeaderLength) is not { } length) return false;
             var record = rest[..(HeaderLength + length)];
             var sequence = BinaryPrimitives.ReadInt64BigEndian(record[sizeof(uint)..]);
             if (BinaryPrimitives.ReadUInt32BigEndian(record) != ChecksumOf(record)) return false;
-            if (last is not null && sequence != last + 1) return false;
+            if (previousSequence is not null && sequence != previousSequence + 1) return false;
             if (!ClientFrames.TryDecode<Change>(record[HeaderLength..], Composition.Codec, out var change))
                 return false;
-            Keep(new FeedEntry(sequence, change));
-            last = sequence;
+            Retain(new FeedEntry(sequence, change));
+            previousSequence = sequence;
             rest = rest[record.Length..];
         }
 
@@ -144,9 +144,10 @@ internal sealed class FeedJournal : IDisposable
     /// The temporary file for a rewrite. The folder has only one writer, so a fixed name is safe and no leftovers pile
     /// up.
     /// </summary>
-    private string Temporary => Path.Combine(Path.GetDirectoryName(_path) ?? "", $".{Path.GetFileName(_path)}.ocf-0-0");
+    private string TemporaryPath =>
+        Path.Combine(Path.GetDirectoryName(_path) ?? "", $".{Path.GetFileName(_path)}.ocf-0-0");
 
-    private void Keep(FeedEntry entry)
+    private void Retain(FeedEntry entry)
     {
         if (_entries.Count == ChangeFeed.Capacity) _entries.Dequeue();
         _entries.Enqueue(entry);
@@ -154,20 +155,20 @@ internal sealed class FeedJournal : IDisposable
 
     private void WriteAll()
     {
-        while (TakeUnwritten() is var (entries, appends))
+        while (DequeueUnwritten() is var (entries, shouldAppend))
         {
             try
             {
-                if (appends)
+                if (shouldAppend)
                 {
                     Write(_path, FileMode.Append, entries);
                     _recordsInFile += entries.Length;
                 }
                 else
                 {
-                    Write(Temporary, FileMode.Create, entries);
-                    File.Move(Temporary, _path, overwrite: true);
-                    FileSync.Entry(_path);
+                    Write(TemporaryPath, FileMode.Create, entries);
+                    File.Move(TemporaryPath, _path, overwrite: true);
+                    FileSync.SyncParentDirectory(_path);
                     _recordsInFile = entries.Length;
                 }
 
@@ -186,12 +187,12 @@ internal sealed class FeedJournal : IDisposable
     /// Returns the next entries to write, and whether to append them or to rewrite the file with them.
     /// </summary>
     /// <returns>Null if nothing is left, so that the writer should end.</returns>
-    private (FeedEntry[] Entries, bool Appends)? TakeUnwritten()
+    private (FeedEntry[] Entries, bool Appends)? DequeueUnwritten()
     {
         lock (_entries)
         {
-            var count = _unwritten;
-            _unwritten = 0;
+            var count = _unwrittenCount;
+            _unwrittenCount = 0;
             if (count == 0)
             {
                 _writer = null;
@@ -199,8 +200,8 @@ internal sealed class FeedJournal : IDisposable
             }
 
             // Rewrite the file if unwritten entries were already evicted, if its state is unknown, or to compact it.
-            var appends = count <= _entries.Count && _recordsInFile + count <= 2 * ChangeFeed.Capacity;
-            return (_entries.Skip(appends ? _entries.Count - (int)count : 0).ToArray(), appends);
+            var shouldAppend = count <= _entries.Count && _recordsInFile + count <= 2 * ChangeFeed.Capacity;
+            return (_entries.Skip(shouldAppend ? _entries.Count - (int)count : 0).ToArray(), shouldAppend);
         }
     }
 }

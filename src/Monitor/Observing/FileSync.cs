@@ -9,18 +9,18 @@ internal static class FileSync
     private const int ReadOnlyAndCloseOnExec = 0x80000;
 
     /// <exception cref="IOException">The content may not be on the disk.</exception>
-    public static void Content(SafeFileHandle file) => Check(Fsync(file), "fsync");
+    public static void SyncFile(SafeFileHandle file) => ThrowIfFailed(Fsync(file), "fsync");
 
     /// <summary>Syncs the parent directory, so that creating this path or renaming a file to it is durable.</summary>
-    public static void Entry(string path)
+    public static void SyncParentDirectory(string path)
     {
         var descriptor = Open(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/", ReadOnlyAndCloseOnExec);
-        Check(descriptor, "open");
+        ThrowIfFailed(descriptor, "open");
         using var directory = new SafeFileHandle(descriptor, ownsHandle: true);
-        Content(directory);
+        SyncFile(directory);
     }
 
-    private static void Check(int result, string call)
+    private static void ThrowIfFailed(int result, string call)
     {
         if (result >= 0) return;
         var reason = Marshal.GetLastPInvokeErrorMessage();

@@ -9,12 +9,12 @@ namespace Ocf.Monitor;
 internal sealed class HistoryPosition(TimeProvider time)
 {
     private (string Name, int? Number) _node = (Environment.MachineName, null);
-    private (ulong View, bool IsQuorate) _standing;
+    private (ulong View, bool IsQuorate) _membership;
     private bool _hasStopped;
     private bool _isUnresponsive;
 
     /// <summary>The request that subscribes to the node's changes after those that the feed has.</summary>
-    public WatchChanges Next { get; private set; } = new(Incarnation: 0, After: 0);
+    public WatchChanges NextRequest { get; private set; } = new(Incarnation: 0, After: 0);
 
     /// <summary>Advances past a change. Must be called for each change of the feed, in order.</summary>
     public void Advance(Change change)
@@ -26,9 +26,9 @@ internal sealed class HistoryPosition(TimeProvider time)
         if (change.Kind is ChangeKind.DaemonStarted or ChangeKind.ResourceChanged)
             _node = (change.Node, change.NodeNumber);
         _hasStopped = change.Kind == ChangeKind.DaemonStopped
-            || (_hasStopped && change.Incarnation == Next.Incarnation);
-        Next = new(change.Incarnation, change.NodeSequence);
-        _standing = (change.View, change.IsQuorate);
+            || (_hasStopped && change.Incarnation == NextRequest.Incarnation);
+        NextRequest = new(change.Incarnation, change.NodeSequence);
+        _membership = (change.View, change.IsQuorate);
     }
 
     /// <summary>
@@ -36,15 +36,16 @@ internal sealed class HistoryPosition(TimeProvider time)
     /// </summary>
     public IReadOnlyList<Change> OnBatch(ChangeBatch batch)
     {
-        var isOther = Next.Incarnation != 0 && batch.Incarnation != Next.Incarnation;
+        var isNewIncarnation = NextRequest.Incarnation != 0 && batch.Incarnation != NextRequest.Incarnation;
         // Nothing is missing only if the feed has the stop of the incarnation directly before the batch's.
-        var hasMissedEnd = isOther && !(_hasStopped && batch.PreviousIncarnation == Next.Incarnation);
+        var hasMissedEnd = isNewIncarnation && !(_hasStopped && batch.PreviousIncarnation == NextRequest.Incarnation);
         foreach (var change in batch.Changes) Advance(change);
-        Next = new WatchChanges(batch.Incarnation, batch.Last);
+        NextRequest = new WatchChanges(batch.Incarnation, batch.Last);
         _node = (batch.Node, batch.NodeNumber);
         List<Change> changes = [.. OnAnswered()];
-        if (hasMissedEnd) changes.Add(Gap("has restarted, and its last changes before that may be missing"));
-        if (batch.Missed > 0) changes.Add(Gap($"no longer has {batch.Missed} changes") with { Count = batch.Missed });
+        if (hasMissedEnd) changes.Add(CreateGap("has restarted, and its last changes before that may be missing"));
+        if (batch.Missed > 0)
+            changes.Add(CreateGap($"no longer has {batch.Missed} changes") with { Count = batch.Missed });
         return [.. changes, .. batch.Changes];
     }
 
@@ -53,7 +54,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     {
         if (!_isUnresponsive) return [];
         _isUnresponsive = false;
-        return [Make(ChangeKind.NodeResponsive, "responsive", "answers again")];
+        return [CreateChange(ChangeKind.NodeResponsive, "responsive", "answers again")];
     }
 
     /// <summary>Returns a change that reports the node unresponsive, or none if that is reported already.</summary>
@@ -61,13 +62,16 @@ internal sealed class HistoryPosition(TimeProvider time)
     {
         if (_isUnresponsive) return [];
         _isUnresponsive = true;
-        return [Make(ChangeKind.NodeUnresponsive, "unresponsive", $"does not answer: {problem}")];
+        return [CreateChange(ChangeKind.NodeUnresponsive, "unresponsive", $"does not answer: {problem}")];
     }
 
-    /// <summary>Creates a gap entry, whose text is the node's name followed by <paramref name="predicate"/>.</summary>
-    public Change Gap(string predicate) => Make(ChangeKind.Gap, state: "", predicate);
+    /// <summary>
+    /// Creates a gap entry, whose text is the node's name followed by <paramref name="description"/>.
+    /// </summary>
+    public Change CreateGap(string description) => CreateChange(ChangeKind.Gap, state: "", description);
 
-    private Change Make(ChangeKind kind, string state, string predicate) => new(
-        kind, _node.Name, Subject: "", state, $"{_node.Name} {predicate}", time.GetUtcNow().ToUnixTimeMilliseconds(),
-        Next.Incarnation, NodeSequence: 0, _standing.View, _standing.IsQuorate && !_isUnresponsive, _node.Number);
+    private Change CreateChange(ChangeKind kind, string state, string description) => new(
+        kind, _node.Name, Subject: "", state, $"{_node.Name} {description}", time.GetUtcNow().ToUnixTimeMilliseconds(),
+        NextRequest.Incarnation, NodeSequence: 0, _membership.View, _membership.IsQuorate && !_isUnresponsive,
+        _node.Number);
 }

@@ -19,18 +19,22 @@ internal sealed record NodeCounters(
     long Transactions, long Commits, long InDoubt, long? OldestInDoubtSeconds, long? FailedMessages)
 {
     /// <summary>Reads the counters from a status. Returns null if a required one is missing.</summary>
-    public static NodeCounters? Of(StatusDetails details)
+    public static NodeCounters? FromStatus(StatusDetails details)
     {
         var isComplete = true;
         var counters = new NodeCounters(
-            Get(StateUsage.BytesUsed), Get(StateUsage.BytesLimit), Get(ReplicatedState.EntriesGauge),
-            Get(ReplicatedState.RevisionGauge), Get(StateUsage.Sessions), Get(LockManager.LocksGauge),
-            Get(LockManager.GrantsGauge), Get(LockManager.DeadlocksGauge), Get(LockManager.MasteredGauge),
-            Get(TransactionMonitor.OpenGauge), Get(TransactionMonitor.CommitsGauge), Get(DoubtfulTransactions.InDoubt),
+            ReadRequired(StateUsage.BytesUsed), ReadRequired(StateUsage.BytesLimit),
+            ReadRequired(ReplicatedState.EntriesGauge),
+            ReadRequired(ReplicatedState.RevisionGauge), ReadRequired(StateUsage.Sessions),
+            ReadRequired(LockManager.LocksGauge),
+            ReadRequired(LockManager.GrantsGauge), ReadRequired(LockManager.DeadlocksGauge),
+            ReadRequired(LockManager.MasteredGauge),
+            ReadRequired(TransactionMonitor.OpenGauge), ReadRequired(TransactionMonitor.CommitsGauge),
+            ReadRequired(DoubtfulTransactions.InDoubt),
             DoubtfulTransactions.OldestAge.In(details.Components), QueueHealth.FailedMessages.In(details.Components));
         return isComplete ? counters : null;
 
-        long Get(Gauge gauge)
+        long ReadRequired(Gauge gauge)
         {
             var number = gauge.In(details.Components);
             isComplete &= number is not null;

@@ -12,10 +12,12 @@ internal static class OutdatedViews
     /// </summary>
     public static bool MayBeOutdated(this Snapshot snapshot)
     {
-        var members = snapshot.Status.Nodes.Where(node => node is { IsMember: true, IsRemote: false }).ToDictionary(
-            node => node.Name,
-            node => snapshot.Quorum?.Nodes.FirstOrDefault(one => one.Name == node.Name)?.Votes ?? 1L);
-        var against = snapshot.Peers.Where(peer => peer.IsOneWay).Sum(peer => members.GetValueOrDefault(peer.Node));
-        return against > 0 && 2 * against >= members.Values.Sum();
+        var votesByMember =
+            snapshot.Status.Nodes.Where(node => node is { IsMember: true, IsRemote: false }).ToDictionary(
+                node => node.Name,
+                node => snapshot.Quorum?.Nodes.FirstOrDefault(voter => voter.Name == node.Name)?.Votes ?? 1L);
+        var votesAgainst =
+            snapshot.Peers.Where(peer => peer.IsOneWay).Sum(peer => votesByMember.GetValueOrDefault(peer.Node));
+        return votesAgainst > 0 && 2 * votesAgainst >= votesByMember.Values.Sum();
     }
 }

@@ -28,7 +28,7 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     public long Sequence { get; init; }
 
     /// <summary>The ids of the health checks for which the snapshot was read; null if it has all resources.</summary>
-    public IReadOnlySet<string>? Only { get; init; }
+    public IReadOnlySet<string>? HealthCheckIds { get; init; }
 
     /// <summary>The links from this node to each other one.</summary>
     public IReadOnlyList<PeerEvidence> Peers { get; init; } = [];
@@ -69,5 +69,5 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     }
 
     /// <summary>Computes the cluster's health verdict from the status and the forecast.</summary>
-    public HealthVerdict Judge() => (Status with { Survival = Survival }).Judge();
+    public HealthVerdict EvaluateHealth() => (Status with { Survival = Survival }).EvaluateHealth();
 }

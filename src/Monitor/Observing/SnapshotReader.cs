@@ -16,7 +16,7 @@ internal static class SnapshotReader
     public const string AllDatabases = "all databases";
 
     private const int MaxAttempts = 2;
-    private const string CloneEnding = "-clone";
+    private const string CloneSuffix = "-clone";
 
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
@@ -32,13 +32,14 @@ internal static class SnapshotReader
         {
             // Only these two requests wait for other nodes. Send the rest afterwards, so that all answers show the same
             // moment.
-            var asked = ClusterStatus.GetWithFactsAsync(cluster, explain: "", cancellation);
-            var survival = AskAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
-            await Task.WhenAll(asked, survival);
-            var status = await asked;
-            var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
-            var quorum = AskAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
-            var inventory = AskAsync<InventoryPart>(cluster, new GetInventory(last.ActionsVersion), cancellation);
+            var statusRequest = ClusterStatus.GetWithFactsAsync(cluster, explain: "", cancellation);
+            var survival = TryRequestAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
+            await Task.WhenAll(statusRequest, survival);
+            var status = await statusRequest;
+            var peers = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorum = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            var inventory =
+                TryRequestAsync<InventoryPart>(cluster, new GetInventory(last.ActionsVersion), cancellation);
             await Task.WhenAll(peers, quorum, inventory);
             ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
@@ -56,7 +57,7 @@ internal static class SnapshotReader
                 Preferences = [.. (await inventory).Parts.SelectMany(part => part.Preferences)],
                 Reasons = ReasonsOf(status, actions),
                 Survival = [.. (await survival).Parts.Select(part => part.Survival)],
-                Counters = NodeCounters.Of(status.Details),
+                Counters = NodeCounters.FromStatus(status.Details),
             };
         }
     }
@@ -67,10 +68,10 @@ internal static class SnapshotReader
     {
         var facts = ids?.Contains(AllDatabases) == false
             ? HealthFacts.None
-            : HealthFacts.Join((await AskAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts);
-        var named = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
+            : HealthFacts.Join((await TryRequestAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts);
+        var candidateIds = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
         // The empty id names nothing, whereas an empty list would ask for everything.
-        var requestedIds = named?.Union([""]).ToArray();
+        var requestedIds = candidateIds?.Union([""]).ToArray();
         // With too many ids for one request, ask for everything.
         string[] only = requestedIds is { Length: <= GetStatus.MaxOnly } ? requestedIds : [];
         var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
@@ -80,16 +81,16 @@ internal static class SnapshotReader
             // The inventory grows with the cluster, so fetch it only to check whether a resource has too many
             // instances.
             var inventory = status.Resources.Any(each => each.CompetingInstances.Count() > 1)
-                ? await AskAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
+                ? await TryRequestAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
                 : ([], null);
-            var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
-            var quorum = AskAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            var peers = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorum = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
             await Task.WhenAll(peers, quorum);
             ulong?[] views = [(await quorum).View, inventory.View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
             return new Snapshot(status with { Facts = facts }, cluster.Time.GetUtcNow())
             {
-                Only = ids,
+                HealthCheckIds = ids,
                 Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
                 Quorum = (await quorum).Parts is [var report] ? report : null,
                 Inventory = inventory.Parts is [var first, ..] ? first.Inventory : null,
@@ -102,15 +103,15 @@ internal static class SnapshotReader
     /// <summary>
     /// Returns the spellings of an id, because a check may name a clone with or without Pacemaker's suffix.
     /// </summary>
-    public static string[] SpellingsOf(string id) => id.EndsWith(CloneEnding, StringComparison.Ordinal)
-        ? [id, id + CloneEnding, id[..^CloneEnding.Length]]
-        : [id, id + CloneEnding];
+    public static string[] SpellingsOf(string id) => id.EndsWith(CloneSuffix, StringComparison.Ordinal)
+        ? [id, id + CloneSuffix, id[..^CloneSuffix.Length]]
+        : [id, id + CloneSuffix];
 
     /// <summary>
     /// Returns the parts of an answer and the view in which it was given. Returns neither if the node does not support
     /// the request.
     /// </summary>
-    private static async Task<(IReadOnlyList<T> Parts, ulong? View)> AskAsync<T>(
+    private static async Task<(IReadOnlyList<T> Parts, ulong? View)> TryRequestAsync<T>(
         Cluster cluster, ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer
     {
@@ -133,13 +134,13 @@ internal static class SnapshotReader
         foreach (var resource in status.Resources)
         {
             var primary = resource.Instances.FirstOrDefault(each => each.State == ResourceState.Promoted).Node;
-            var placed = placements[resource.Id].LastOrDefault(each => each.Node == primary)
+            var placement = placements[resource.Id].LastOrDefault(each => each.Node == primary)
                 ?? placements[resource.Id].LastOrDefault(each => resource.RunsOn.Contains(each.Node));
             if (resource.Obstacle != "") reasons[resource.Id] = resource.Obstacle;
             else if (!resource.IsManaged) reasons[resource.Id] = "the cluster does not manage it";
             else if (resource.IsDisabled) reasons[resource.Id] = "it is disabled";
-            else if (placed is not null && Particulars(placed.Reason) is { Length: > 0 } why)
-                reasons[resource.Id] = $"when placed on {placed.Node}: {why}";
+            else if (placement is not null && WithoutCommonClause(placement.Reason) is { Length: > 0 } reason)
+                reasons[resource.Id] = $"when placed on {placement.Node}: {reason}";
         }
 
         return reasons;
@@ -148,6 +149,6 @@ internal static class SnapshotReader
     /// <summary>
     /// Removes the clause that holds for nearly every resource from a reason, which the cluster stores as text.
     /// </summary>
-    private static string Particulars(string reason) =>
+    private static string WithoutCommonClause(string reason) =>
         reason.Replace(Resources.Explanations.BestScore, "").TrimStart(';', ' ');
 }

@@ -10,7 +10,7 @@ namespace Ocf.Monitor;
 /// </summary>
 internal sealed class VerdictChanges(TimeProvider time)
 {
-    private const string Covered = "no service is lost if one node fails";
+    private const string NoOutageText = "no service is lost if one node fails";
 
     /// <summary>How long a new verdict must last to be reported, so that a quick move raises no alert.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(3);
@@ -23,12 +23,12 @@ internal sealed class VerdictChanges(TimeProvider time)
 
     // Start from the healthy verdicts, so that a cluster that is healthy at the start is not reported.
     private readonly Topic _health = new() { Reported = HealthLevel.Ok.Word() };
-    private readonly Topic _forecast = new() { Reported = Covered };
+    private readonly Topic _forecast = new() { Reported = NoOutageText };
 
     /// <summary>
     /// Whether a verdict has just begun to differ from the reported one, and will be reported if that lasts.
     /// </summary>
-    public bool IsSettling => IsRecent(_health) || IsRecent(_forecast);
+    public bool IsSettling => HasRecentlyChanged(_health) || HasRecentlyChanged(_forecast);
 
     /// <summary>
     /// Restores the reported verdict from a feed entry, so that a restart neither repeats it nor misses its end.
@@ -52,21 +52,22 @@ internal sealed class VerdictChanges(TimeProvider time)
             return [];
         }
 
-        var verdict = snapshot.Judge();
-        var isForeseen = snapshot.Forecast != SurvivalVerdict.Unknown;
-        var health = Make(
+        var verdict = snapshot.EvaluateHealth();
+        var isForecastKnown = snapshot.Forecast != SurvivalVerdict.Unknown;
+        var health = CreateChange(
             snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
             $"the cluster's health is {verdict.Level.Word()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
-        var forecast = Make(
+        var forecast = CreateChange(
             snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
             snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));
         // A warning caused only by the forecast disappears while that is recomputed, so do not report it as ended yet.
-        var mayRelapse = !isForeseen && verdict.Level == HealthLevel.Ok && _forecast.Reported != Covered;
-        var isWhole = isForeseen && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
+        var mayRelapse = !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.Reported != NoOutageText;
+        var isForecastComplete =
+            isForecastKnown && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
         return
         [
-            .. Settle(_health, health, mayRelapse ? UnknownForecastTime : SettleTime),
-            .. Settle(_forecast, forecast, isWhole ? SettleTime : UnknownForecastTime),
+            .. ReportIfSettled(_health, health, mayRelapse ? UnknownForecastTime : SettleTime),
+            .. ReportIfSettled(_forecast, forecast, isForecastComplete ? SettleTime : UnknownForecastTime),
         ];
     }
 
@@ -79,7 +80,7 @@ internal sealed class VerdictChanges(TimeProvider time)
 
     private static string Describe(Snapshot snapshot) => snapshot.Forecast switch
     {
-        SurvivalVerdict.Survives => Covered,
+        SurvivalVerdict.Survives => NoOutageText,
         SurvivalVerdict.Outage => string.Join("; ",
             from node in snapshot.Survival
             from outage in node.Outages
@@ -93,12 +94,12 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// Creates a change. Its text is truncated as the journal would truncate it, so that it compares equal after a
     /// restart.
     /// </summary>
-    private static Change Make(Snapshot snapshot, ChangeKind kind, Enum state, int count, string text)
+    private static Change CreateChange(Snapshot snapshot, ChangeKind kind, Enum state, int count, string text)
     {
-        System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fitting, out _);
+        System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fittingLength, out _);
         var status = snapshot.Status;
         return new Change(
-            kind, status.Details.Node, Subject: "", state.ToString().ToLowerInvariant(), text[..fitting],
+            kind, status.Details.Node, Subject: "", state.ToString().ToLowerInvariant(), text[..fittingLength],
             snapshot.TakenAt.ToUnixTimeMilliseconds(),
             snapshot.Inventory?.Incarnation ?? 0,
             NodeSequence: 0,
@@ -106,19 +107,20 @@ internal sealed class VerdictChanges(TimeProvider time)
             status.IsQuorate, status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node).Number, count);
     }
 
-    private bool IsRecent(Topic topic) => topic.DiffersSince is { } since && time.GetElapsedTime(since) <= SettleTime;
+    private bool HasRecentlyChanged(Topic verdictState) =>
+        verdictState.DiffersSince is { } since && time.GetElapsedTime(since) <= SettleTime;
 
     /// <summary>
     /// Returns the change once the verdict has differed from the reported one for long enough. The time counts from the
     /// first difference, so flapping between two faults is reported.
     /// </summary>
-    private Change[] Settle(Topic topic, Change change, TimeSpan lasting)
+    private Change[] ReportIfSettled(Topic verdictState, Change change, TimeSpan minDuration)
     {
-        if (ComparisonKeyOf(change) == topic.Reported) topic.DiffersSince = null;
-        else topic.DiffersSince ??= time.GetTimestamp();
-        if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
-        topic.Reported = ComparisonKeyOf(change);
-        topic.DiffersSince = null;
+        if (ComparisonKeyOf(change) == verdictState.Reported) verdictState.DiffersSince = null;
+        else verdictState.DiffersSince ??= time.GetTimestamp();
+        if (verdictState.DiffersSince is not { } since || time.GetElapsedTime(since) < minDuration) return [];
+        verdictState.Reported = ComparisonKeyOf(change);
+        verdictState.DiffersSince = null;
         return [change];
     }
 

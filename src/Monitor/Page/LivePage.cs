@@ -13,31 +13,31 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
     /// The most resources that can be expanded at once, because each explanation costs the node a plan. The script has
     /// the same limit.
     /// </summary>
-    private const int MaxOpened = 8;
+    private const int MaxExpandedResources = 8;
 
     /// <summary>A slow explanation must not make the whole page stale.</summary>
     private static readonly TimeSpan ExplanationTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly (string Name, string Type, string Text)[] Assets =
     [
-        ("page.css", "text/css", BandChart.StyleSheet + Embedded("page.css")),
-        ("page.js", "text/javascript", Embedded("page.js")),
-        ("merge.js", "text/javascript", Embedded("merge.js")),
+        ("page.css", "text/css", BandChart.StyleSheet + ReadEmbeddedText("page.css")),
+        ("page.js", "text/javascript", ReadEmbeddedText("page.js")),
+        ("merge.js", "text/javascript", ReadEmbeddedText("merge.js")),
     ];
 
     /// <summary>
     /// Identifies the version of the assets. It is a CRC, because a cryptographic digest would load OpenSSL.
     /// </summary>
-    private static readonly uint Checksum =
+    private static readonly uint AssetsChecksum =
         Assets.SelectMany(each => each.Text).Aggregate(0u, (sum, letter) => BitOperations.Crc32C(sum, (ushort)letter));
 
     private readonly HistoryRecorder _recorder = new(observer, time);
 
     /// <summary>Registers the routes of the page and its assets, and the loops that record its history.</summary>
-    public void AddTo(Routes routes, List<Func<CancellationToken, Task>> work)
+    public void AddTo(Routes routes, List<Func<CancellationToken, Task>> backgroundLoops)
     {
-        work.Add(_recorder.FollowAsync);
-        work.Add(_recorder.SampleAsync);
+        backgroundLoops.Add(_recorder.FollowAsync);
+        backgroundLoops.Add(_recorder.SampleAsync);
         routes.Map("/", ServeAsync);
         foreach (var (name, type, text) in Assets)
             routes.Map($"/page/{name}", context =>
@@ -49,19 +49,20 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
 
     private async Task ServeAsync(HttpContext context)
     {
-        var asked = context.Request.Query;
+        var parameters = context.Request.Query;
         var aborted = context.RequestAborted;
-        if (asked["open"].Count > MaxOpened)
+        if (parameters["open"].Count > MaxExpandedResources)
         {
-            await context.AnswerAsync(code: 400, $"at most {MaxOpened} resources can be open at once");
+            await context.AnswerAsync(code: 400, $"at most {MaxExpandedResources} resources can be open at once");
             return;
         }
 
         var (snapshot, history) = await _recorder.ReadAsync(aborted);
-        var openIds = snapshot.Status.Resources.Select(each => each.Id).Intersect(asked["open"].OfType<string>());
-        var opened = await Task.WhenAll(openIds.Select(id => ExplainAsync(id, aborted)));
-        var query = new ResourceQuery(asked["filter"].ToString(), asked.ContainsKey("all"), opened.ToDictionary());
-        var page = PageDocument.Render(new Assessment(snapshot), history, query, Checksum);
+        var openIds = snapshot.Status.Resources.Select(each => each.Id).Intersect(parameters["open"].OfType<string>());
+        var explanations = await Task.WhenAll(openIds.Select(id => ExplainAsync(id, aborted)));
+        var query = new ResourceQuery(
+            parameters["filter"].ToString(), parameters.ContainsKey("all"), explanations.ToDictionary());
+        var page = PageDocument.Render(new Assessment(snapshot), history, query, AssetsChecksum);
         context.Response.ContentType = "text/html; charset=utf-8";
         await using var writer = new StreamWriter(context.Response.Body, bufferSize: 8192, leaveOpen: true);
         await page.WriteAsync(writer, aborted);
@@ -80,7 +81,7 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
         }
     }
 
-    private static string Embedded(string name)
+    private static string ReadEmbeddedText(string name)
     {
         using var reader = new StreamReader(typeof(LivePage).Assembly.GetManifestResourceStream($"Page.{name}")
             ?? throw new InvalidOperationException($"{name} is not in the program"));

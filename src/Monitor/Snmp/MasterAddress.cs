@@ -11,16 +11,16 @@ internal sealed record MasterAddress(string Text, EndPoint EndPoint)
 
     public static MasterAddress Parse(string text, bool isInsecure)
     {
-        var (transport, rest) = SplitTransport(text);
-        if (transport == "unix" && rest.Contains('/'))
+        var (transport, location) = SplitTransport(text);
+        if (transport == "unix" && location.Contains('/'))
         {
-            return Encoding.UTF8.GetByteCount(rest) <= MaxPathBytes
-                ? new(text, new UnixDomainSocketEndPoint(rest))
+            return Encoding.UTF8.GetByteCount(location) <= MaxPathBytes
+                ? new(text, new UnixDomainSocketEndPoint(location))
                 : throw new MonitorFailure($"--agentx: the path of a socket has at most {MaxPathBytes} bytes");
         }
 
-        rest = rest.Replace("localhost:", transport == "tcp6" ? "[::1]:" : "127.0.0.1:");
-        if (transport is not ("tcp" or "tcp6") || !IPEndPoint.TryParse(rest, out var address) || address.Port == 0)
+        location = location.Replace("localhost:", transport == "tcp6" ? "[::1]:" : "127.0.0.1:");
+        if (transport is not ("tcp" or "tcp6") || !IPEndPoint.TryParse(location, out var address) || address.Port == 0)
             throw new MonitorFailure($"--agentx takes a path such as /var/agentx/master, or tcp:IP:PORT, not '{text}'");
         return IPAddress.IsLoopback(address.Address) || isInsecure
             ? new(text, address)

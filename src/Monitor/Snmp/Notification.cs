@@ -7,8 +7,9 @@ namespace Ocf.Monitor;
 /// <param name="Position">The feed position of its change or, if it has none, of the last change before it.</param>
 internal sealed record Notification(long Sequence, long Position, NotificationType Type, Change Change)
 {
-    public static MibTable Table(IEnumerable<Notification> rows) => MibTable
-        .Of(number: 90, "Log", rows, $"The last {NotificationQueue.Capacity} notifications of this run, sent or not.")
+    public static MibTable BuildLogTable(IEnumerable<Notification> rows) => MibTable
+        .CreateBuilder(
+            number: 90, "Log", rows, $"The last {NotificationQueue.Capacity} notifications of this run, sent or not.")
         .Index("Index", row => row.Sequence, "The same as ocfLogSequence.")
         .Number("Sequence", row => row.Sequence, "Consecutive, so a gap shows that notifications were lost.")
         .Text("Type", row => row.Type.Name, "The name of the notification.")

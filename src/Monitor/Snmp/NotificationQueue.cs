@@ -15,9 +15,9 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     private readonly Lock _gate = new();
     private readonly List<Notification> _waiting = [];
     private readonly Queue<Notification> _log = [];
-    private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private MibTable? _table;
-    private long _sent, _dropped, _unreported;
+    private TaskCompletionSource _nextAddition = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private MibTable? _cachedLogTable;
+    private long _sent, _dropped, _unreportedDrops;
 
     public QueueCounters Counters
     {
@@ -31,7 +31,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     {
         get
         {
-            lock (_gate) return _table ??= Notification.Table(_log);
+            lock (_gate) return _cachedLogTable ??= Notification.BuildLogTable(_log);
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
         lock (_gate)
         {
             position = entry.Sequence;
-            if (NotificationType.Of(entry.Change) is { } type) Enqueue(type, entry.Change);
+            if (NotificationType.ForChange(entry.Change) is { } type) Enqueue(type, entry.Change);
         }
     }
 
@@ -53,12 +53,12 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     }
 
     /// <summary>Returns the oldest waiting notification, or null if none waits.</summary>
-    /// <param name="grown">Completes with the next addition.</param>
-    public Notification? Peek(out Task grown)
+    /// <param name="nextAddition">Completes with the next addition.</param>
+    public Notification? Peek(out Task nextAddition)
     {
         lock (_gate)
         {
-            grown = _grown.Task;
+            nextAddition = _nextAddition.Task;
             return _waiting.FirstOrDefault();
         }
     }
@@ -73,9 +73,10 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
 
             // Report drops explicitly, because few managers compare sequence numbers. Queue one such report at a time,
             // to avoid a storm.
-            if (_unreported == 0 || _waiting.Exists(each => each.Type == NotificationType.Dropped)) return;
-            Add(NotificationType.Dropped, $"{_unreported} notifications were dropped from a full queue", _unreported);
-            _unreported = 0;
+            if (_unreportedDrops == 0 || _waiting.Exists(each => each.Type == NotificationType.Dropped)) return;
+            Add(NotificationType.Dropped, $"{_unreportedDrops} notifications were dropped from a full queue",
+                _unreportedDrops);
+            _unreportedDrops = 0;
         }
     }
 
@@ -85,20 +86,20 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
         {
             // Drop the oldest bulk notification, or else the oldest that is not itself a report of drops. Skip the
             // first, which may be in flight. The newest is never dropped, so that a later number reveals each gap.
-            var victim = _waiting.FindIndex(1, each => each.Type.IsBulk);
-            if (victim < 0) victim = _waiting.FindIndex(1, each => each.Type != NotificationType.Dropped);
-            _waiting.RemoveAt(victim);
+            var dropIndex = _waiting.FindIndex(1, each => each.Type.IsBulk);
+            if (dropIndex < 0) dropIndex = _waiting.FindIndex(1, each => each.Type != NotificationType.Dropped);
+            _waiting.RemoveAt(dropIndex);
             _dropped++;
-            _unreported++;
+            _unreportedDrops++;
         }
 
         var notification = new Notification(++sequence, position, type, change);
         _waiting.Add(notification);
         if (_log.Count == Capacity) _log.Dequeue();
         _log.Enqueue(notification);
-        _table = null;
-        _grown.SetResult();
-        _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _cachedLogTable = null;
+        _nextAddition.SetResult();
+        _nextAddition = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }
 

@@ -88,7 +88,7 @@ internal sealed record NotificationType(
     /// Returns the notification type for a change. Returns null for attributes, which are private, and for the actions
     /// that lead to a resource's state.
     /// </summary>
-    public static NotificationType? Of(Change change) =>
+    public static NotificationType? ForChange(Change change) =>
         // The first match wins, so a type for certain states must precede the general one in the list.
         All.FirstOrDefault(
             type => type.Kind == change.Kind && (type.States is null || type.States.Contains(change.State)));

@@ -5,29 +5,30 @@ namespace Ocf.Monitor;
 /// <summary>The current contents of OCF-MIB. The cluster's tables are built on demand, once per snapshot.</summary>
 internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue, TimeProvider time)
 {
-    private static readonly TimeSpan MaxReuse = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxReuseDuration = TimeSpan.FromSeconds(1);
 
-    private readonly int _run = Random.Shared.Next(1, int.MaxValue);
+    private readonly int _runId = Random.Shared.Next(1, int.MaxValue);
     private volatile StatusDetails _identity = StatusDetails.Empty;
     private Snapshot? _snapshot;
     private MibTable[] _tables = [];
 
     /// <summary>How often the hash of the tables has changed, which advances <c>ocfGeneration</c>.</summary>
-    private long _changes;
+    private long _changeCount;
 
     private long _readAt;
-    private TimeSpan _reuse;
-    private int _state;
+    private TimeSpan _reuseDuration;
+    private int _stateHash;
 
     /// <summary>Returns the current variables. Must not be called concurrently.</summary>
     public async Task<IMibView> ReadAsync(CancellationToken cancellation)
     {
         var snapshot = _snapshot;
-        if (snapshot is null || time.GetElapsedTime(_readAt) >= _reuse) snapshot = await RefreshAsync(cancellation);
+        if (snapshot is null || time.GetElapsedTime(_readAt) >= _reuseDuration)
+            snapshot = await RefreshAsync(cancellation);
 
         // Start from this run's random number, so that a restart during a walk changes the generation too.
-        var generation = (_run + _changes) & uint.MaxValue;
-        var monitor = MibTable.Of(
+        var generation = (_runId + _changeCount) & uint.MaxValue;
+        var monitor = MibTable.CreateBuilder(
             number: 1, "Monitor", [queue.Counters], "The monitor, whether or not its node answers.")
             .Number("Generation", _ => generation,
                 "The first object of a walk. It changes with any row or value of the cluster but gauges and counters.")
@@ -39,12 +40,12 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
             .Counter("SentNotifications", row => row.Sent, "The notifications that it has taken in this run.")
             .Counter("DroppedNotifications", row => row.Dropped, "Those that it refused, or that a full queue dropped.")
             .Build();
-        var end = MibTable.Of(number: 99, "End", [snapshot], "The end of a walk.")
+        var end = MibTable.CreateBuilder(number: 99, "End", [snapshot], "The end of a walk.")
             .Text("EndView", row => row.IsAnswering ? row.Status.ViewName : null, "The same as ocfView.")
             .Number("EndGeneration", _ => generation,
                 "The same as ocfGeneration. A walk in which the two differ has spanned a change.")
             .Build();
-        return new MibView([monitor, Identity(), .. _tables, queue.Log, end]);
+        return new MibView([monitor, BuildIdentityTable(), .. _tables, queue.Log, end]);
     }
 
     /// <summary>
@@ -57,14 +58,16 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     }
 
     /// <summary>Returns the variables that are sent with a notification: the sender, and its row of the log.</summary>
-    public VarBind[] VariablesOf(Notification notification) =>
-        [.. Identity().After([]), .. Notification.Table([notification]).After([])];
+    public VarBind[] GetVariables(Notification notification) =>
+        [.. BuildIdentityTable().GetVariablesAfter([]),
+            .. Notification.BuildLogTable([notification]).GetVariablesAfter([])];
 
-    private MibTable Identity() => MibTable.Of(number: 2, "Identity", [_identity], "The sender of a notification.")
-        .Text("ClusterName", row => row.Cluster, "The name of the cluster; empty until the node has answered once.")
-        .Text("LocalNode", row => row.Node, "The name of this node; empty until it has answered once.")
-        .Number("MonitorRun", _ => _run, "A random number that changes when the monitor restarts.")
-        .Build();
+    private MibTable BuildIdentityTable() =>
+        MibTable.CreateBuilder(number: 2, "Identity", [_identity], "The sender of a notification.")
+            .Text("ClusterName", row => row.Cluster, "The name of the cluster; empty until the node has answered once.")
+            .Text("LocalNode", row => row.Node, "The name of this node; empty until it has answered once.")
+            .Number("MonitorRun", _ => _runId, "A random number that changes when the monitor restarts.")
+            .Build();
 
     private async Task<Snapshot> RefreshAsync(CancellationToken cancellation)
     {
@@ -78,8 +81,8 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         // The master asks for each variable separately, so while the cluster changes a walk would wait for the node at
         // each one. Reuse the snapshot for as long as it took to read, so that the walk waits only half of the time.
         _readAt = time.GetTimestamp();
-        var cost = hasWaited ? time.GetElapsedTime(began, _readAt) : TimeSpan.Zero;
-        _reuse = cost < MaxReuse ? cost : MaxReuse;
+        var readDuration = hasWaited ? time.GetElapsedTime(began, _readAt) : TimeSpan.Zero;
+        _reuseDuration = readDuration < MaxReuseDuration ? readDuration : MaxReuseDuration;
         _snapshot = snapshot;
         return snapshot;
     }
@@ -88,11 +91,12 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     {
         _identity = snapshot.Status.Details;
         var current = snapshot.IsAnswering ? snapshot : Snapshot.None;
-        _tables = [.. MembershipTables.Of(current), .. ResourceTables.Of(current), .. ServiceTables.Of(current)];
+        _tables =
+            [.. MembershipTables.Build(current), .. ResourceTables.Build(current), .. ServiceTables.Build(current)];
         var hash = new HashCode();
         foreach (var table in _tables) table.AddStateTo(ref hash);
-        var state = hash.ToHashCode();
-        if (state != _state) _changes++;
-        _state = state;
+        var stateHash = hash.ToHashCode();
+        if (stateHash != _stateHash) _changeCount++;
+        _stateHash = stateHash;
     }
 }

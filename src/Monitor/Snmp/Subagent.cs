@@ -6,7 +6,7 @@ namespace Ocf.Monitor;
 /// <summary>An AgentX subagent that serves OCF-MIB through snmpd, and turns changes into notifications.</summary>
 internal sealed class Subagent
 {
-    private const string Serving = "serving OCF-MIB";
+    private const string ServingState = "serving OCF-MIB";
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(15);
@@ -17,7 +17,7 @@ internal sealed class Subagent
     /// How far back a first run reports changes, so that a monitor that starts together with its node reports the
     /// node's start.
     /// </summary>
-    private static readonly TimeSpan RecentHistory = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan InitialLookback = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// How long notifications wait for the node's name. After that they are sent without it, so that a node that never
@@ -34,7 +34,7 @@ internal sealed class Subagent
     private readonly NotificationQueue _queue;
     private readonly OcfMib _mib;
     private readonly Throttle _throttle;
-    private volatile string _reported = "";
+    private volatile string _connectionState = "";
 
     public Subagent(
         MasterAddress master, IClusterObserver observer, string? stateDirectory, TimeProvider time, TextWriter log)
@@ -44,7 +44,7 @@ internal sealed class Subagent
         _time = time;
         _log = log;
         var path = stateDirectory is null ? null : Path.Combine(stateDirectory, "snmp-cursor");
-        _cursor = new(path, observer.LastSequence, time.GetUtcNow() - RecentHistory, log);
+        _cursor = new(path, observer.LastSequence, time.GetUtcNow() - InitialLookback, log);
         _queue = new(_cursor.Sequence, _cursor.Position, time);
         _mib = new(observer, _queue, time);
         _throttle = new(time);
@@ -54,10 +54,10 @@ internal sealed class Subagent
     /// <summary>
     /// Whether the master agent has accepted the registration, and also the latest notification since then.
     /// </summary>
-    public bool IsConnected => _reported == Serving;
+    public bool IsConnected => _connectionState == ServingState;
 
     /// <summary>Creates the subagent, or returns null if <c>--agentx</c> is not given.</summary>
-    public static Subagent? From(ParseResult parsed, IClusterObserver observer, TextWriter log)
+    public static Subagent? CreateIfConfigured(ParseResult parsed, IClusterObserver observer, TextWriter log)
     {
         if (parsed.GetValue(MonitorOptions.AgentX) is not { } address) return null;
         var master = MasterAddress.Parse(address, parsed.GetValue(MonitorOptions.Insecure));
@@ -73,7 +73,7 @@ internal sealed class Subagent
         _queue.Add(NotificationType.Started, "the monitor has started");
         using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
         var following = FollowAsync(stop);
-        var serving = KeepServingAsync(stop, abort.Token);
+        var serving = ServeWithRetriesAsync(stop, abort.Token);
         var completed = await Task.WhenAny(following, serving);
         await completed; // Throws if that task has failed.
         _queue.Add(NotificationType.Stopped, "the monitor is stopping");
@@ -95,7 +95,7 @@ internal sealed class Subagent
         }
     }
 
-    private async Task KeepServingAsync(CancellationToken stop, CancellationToken abort)
+    private async Task ServeWithRetriesAsync(CancellationToken stop, CancellationToken abort)
     {
         while (!stop.IsCancellationRequested)
         {
@@ -106,7 +106,8 @@ internal sealed class Subagent
             catch (Exception error) when (error is IOException or SocketException or InvalidDataException
                                               or OperationCanceledException)
             {
-                if (!stop.IsCancellationRequested) Report($"{_master.Explain(error)} (retrying every second)");
+                if (!stop.IsCancellationRequested)
+                    SetConnectionState($"{_master.Explain(error)} (retrying every second)");
                 await Task.Delay(RetryInterval, _time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
@@ -116,22 +117,22 @@ internal sealed class Subagent
     private async Task ServeAsync(CancellationToken stop, CancellationToken abort)
     {
         using var timeout = new CancellationTokenSource(ResponseTimeout, _time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, abort);
-        var cancellation = either.Token;
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, abort);
+        var cancellation = linked.Token;
         using var socket = new Socket(_master.EndPoint.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
         if (socket.AddressFamily != AddressFamily.Unix) socket.NoDelay = true;
         await socket.ConnectAsync(_master.EndPoint, cancellation);
         await using var session = new AgentXSession(socket, () => _mib.ReadAsync(cancellation));
         await session.OpenAsync(MibTable.Root, cancellation);
-        Report(Serving);
+        SetConnectionState(ServingState);
         Notification? next;
         do
         {
             timeout.CancelAfter(ResponseTimeout);
-            next = _queue.Peek(out var grown);
-            if (next is null) await IdleAsync(session, grown, PingInterval, cancellation);
+            next = _queue.Peek(out var nextAddition);
+            if (next is null) await IdleAsync(session, nextAddition, PingInterval, cancellation);
             else if (await MaySendAsync(stop, cancellation)) await SendAsync(session, next, cancellation);
-            else await IdleAsync(session, grown, RetryInterval, cancellation);
+            else await IdleAsync(session, nextAddition, RetryInterval, cancellation);
         }
         while (next?.Type != NotificationType.Stopped);
 
@@ -145,27 +146,28 @@ internal sealed class Subagent
     private async Task SendAsync(AgentXSession session, Notification notification, CancellationToken cancellation)
     {
         await _throttle.WaitAsync(cancellation);
-        var variables = _mib.VariablesOf(notification);
+        var variables = _mib.GetVariables(notification);
         var wasSent = await session.NotifyAsync(notification.Type.Oid, variables, cancellation);
-        Report(wasSent ? Serving : "it refuses notifications; see its log");
+        SetConnectionState(wasSent ? ServingState : "it refuses notifications; see its log");
         _queue.RemoveFirst(wasSent);
         _cursor.Save(notification.Sequence, notification.Position);
     }
 
     /// <summary>Waits for a new notification, and pings the master agent if none comes within the limit.</summary>
-    private async Task IdleAsync(AgentXSession session, Task grown, TimeSpan limit, CancellationToken cancellation)
+    private async Task IdleAsync(
+        AgentXSession session, Task nextAddition, TimeSpan limit, CancellationToken cancellation)
     {
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var first = await Task.WhenAny(session.Ended, grown, Task.Delay(limit, _time, timer.Token));
+        var completed = await Task.WhenAny(session.Ended, nextAddition, Task.Delay(limit, _time, timer.Token));
         await timer.CancelAsync();
-        await first; // Throws if the session has ended or was cancelled.
-        if (first != grown) await session.PingAsync(cancellation);
+        await completed; // Throws if the session has ended or was cancelled.
+        if (completed != nextAddition) await session.PingAsync(cancellation);
     }
 
     /// <summary>Records the state of the connection, and logs it if it has changed.</summary>
-    private void Report(string state)
+    private void SetConnectionState(string state)
     {
-        if (state != _reported) _log.WriteLine($"snmp: master agent at {_master.Text}: {state}");
-        _reported = state;
+        if (state != _connectionState) _log.WriteLine($"snmp: master agent at {_master.Text}: {state}");
+        _connectionState = state;
     }
 }

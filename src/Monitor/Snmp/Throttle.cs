@@ -13,13 +13,13 @@ internal sealed class Throttle(TimeProvider time)
     /// When the latest notification may be sent, relative to <see cref="_origin"/>. Each one moves it on by
     /// <see cref="Interval"/>. It may lag behind the present by up to a burst, which represents the saved tokens.
     /// </summary>
-    private TimeSpan _due = TimeSpan.MinValue;
+    private TimeSpan _sendAt = TimeSpan.MinValue;
 
     public Task WaitAsync(CancellationToken cancellation)
     {
         var now = time.GetElapsedTime(_origin);
         var earliest = now - (Burst * Interval);
-        _due = (_due > earliest ? _due : earliest) + Interval;
-        return _due > now ? Task.Delay(_due - now, time, cancellation) : Task.CompletedTask;
+        _sendAt = (_sendAt > earliest ? _sendAt : earliest) + Interval;
+        return _sendAt > now ? Task.Delay(_sendAt - now, time, cancellation) : Task.CompletedTask;
     }
 }

@@ -15,13 +15,14 @@ internal sealed class JobChannel(Group group, MpiJob job)
     private const int NonceSize = 12;
     private const int TagSize = 16;
     private const int HeaderSize = NonceSize + TagSize;
-    private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
     /// Joins a job's group, with rules that keep other clients from sending to it and from expelling its members.
     /// </summary>
-    public static Task<Group> JoinAsync(Cluster cluster, string job, string ticket, CancellationToken stop) =>
-        cluster.JoinAsync($"mpi/{job}", new GroupOptions { IsClosed = true, AsksMembers = true, Text = ticket }, stop);
+    public static Task<Group> JoinAsync(Cluster cluster, string jobId, string ticket, CancellationToken stop) =>
+        cluster.JoinAsync(
+            $"mpi/{jobId}", new GroupOptions { IsClosed = true, AsksMembers = true, Text = ticket }, stop);
 
     /// <summary>Repeats a request for as long as the node's flow control refuses it, or until the job ends.</summary>
     public static async Task RetryAsync(Func<Task> request, CancellationToken stop)
@@ -35,7 +36,7 @@ internal sealed class JobChannel(Group group, MpiJob job)
             }
             catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.TryAgain)
             {
-                await Task.Delay(BusyPause, stop);
+                await Task.Delay(RetryDelay, stop);
             }
         }
     }
@@ -47,12 +48,12 @@ internal sealed class JobChannel(Group group, MpiJob job)
     {
         var sender = group.Own ?? throw new InvalidOperationException("only a member can send");
         // The layout is nonce, authentication tag, ciphertext. The sender's id is the associated data.
-        var plain = message.Encode();
-        var bytes = new byte[HeaderSize + plain.Length];
+        var plaintext = message.Encode();
+        var bytes = new byte[HeaderSize + plaintext.Length];
         RandomNumberGenerator.Fill(bytes.AsSpan(..NonceSize));
         using var cipher = new AesGcm(job.Secret, TagSize);
         cipher.Encrypt(
-            bytes.AsSpan(..NonceSize), plain, bytes.AsSpan(HeaderSize), bytes.AsSpan(NonceSize, TagSize),
+            bytes.AsSpan(..NonceSize), plaintext, bytes.AsSpan(HeaderSize), bytes.AsSpan(NonceSize, TagSize),
             Encoding.UTF8.GetBytes(sender.Id));
         return RetryAsync(() => group.SendAsync(bytes), stop);
     }
@@ -65,14 +66,14 @@ internal sealed class JobChannel(Group group, MpiJob job)
     {
         var bytes = message.Content.Span;
         if (message.From is not { } sender || bytes.Length < HeaderSize) return null;
-        var plain = new byte[bytes.Length - HeaderSize];
+        var plaintext = new byte[bytes.Length - HeaderSize];
         using var cipher = new AesGcm(job.Secret, TagSize);
         try
         {
             cipher.Decrypt(
-                bytes[..NonceSize], bytes[HeaderSize..], bytes[NonceSize..HeaderSize], plain,
+                bytes[..NonceSize], bytes[HeaderSize..], bytes[NonceSize..HeaderSize], plaintext,
                 Encoding.UTF8.GetBytes(sender.Id));
-            return JobMessage.Decode(plain);
+            return JobMessage.Decode(plaintext);
         }
         catch (AuthenticationTagMismatchException)
         {

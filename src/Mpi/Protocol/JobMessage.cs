@@ -5,23 +5,23 @@ namespace Ocf.Mpi;
 /// <summary>A message between a job's runner (<c>ocf mpi run</c>) and its proxies, one on each node.</summary>
 internal sealed record JobMessage(JobMessageKind Kind, int Rank = 0, int Code = 0, ReadOnlyMemory<byte> Data = default)
 {
-    private const int RankAt = 1;
-    private const int CodeAt = 5;
-    private const int DataAt = 9;
+    private const int RankOffset = 1;
+    private const int CodeOffset = 5;
+    private const int DataOffset = 9;
 
     public static JobMessage Decode(byte[] bytes) => new(
         Kind: (JobMessageKind)bytes[0],
-        Rank: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(RankAt)),
-        Code: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(CodeAt)),
-        Data: bytes.AsMemory(DataAt));
+        Rank: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(RankOffset)),
+        Code: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(CodeOffset)),
+        Data: bytes.AsMemory(DataOffset));
 
     public byte[] Encode()
     {
-        var bytes = new byte[DataAt + Data.Length];
+        var bytes = new byte[DataOffset + Data.Length];
         bytes[0] = (byte)Kind;
-        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(RankAt), Rank);
-        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(CodeAt), Code);
-        Data.CopyTo(bytes.AsMemory(DataAt));
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(RankOffset), Rank);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(CodeOffset), Code);
+        Data.CopyTo(bytes.AsMemory(DataOffset));
         return bytes;
     }
 }

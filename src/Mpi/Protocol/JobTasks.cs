@@ -6,27 +6,27 @@ namespace Ocf.Mpi;
 /// </summary>
 internal sealed class JobTasks : IDisposable
 {
-    private readonly TaskCompletionSource _outcome = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly CancellationTokenSource _ending = new();
+    private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _cancellation = new();
 
-    public Task Completion => _outcome.Task;
+    public Task Completion => _completion.Task;
 
-    public void Start(Func<CancellationToken, Task> part) => _ = RunAsync(part);
+    public void Start(Func<CancellationToken, Task> task) => _ = RunAsync(task);
 
-    public void Complete() => _outcome.TrySetResult();
+    public void Complete() => _completion.TrySetResult();
 
     /// <summary>Cancels the tasks without waiting for them, because one may be blocked on a standard stream.</summary>
-    public void Dispose() => _ending.Cancel();
+    public void Dispose() => _cancellation.Cancel();
 
-    private async Task RunAsync(Func<CancellationToken, Task> part)
+    private async Task RunAsync(Func<CancellationToken, Task> task)
     {
         try
         {
-            await part(_ending.Token);
+            await task(_cancellation.Token);
         }
         catch (Exception fault)
         {
-            _outcome.TrySetException(fault);
+            _completion.TrySetException(fault);
         }
     }
 }

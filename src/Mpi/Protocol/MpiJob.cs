@@ -21,11 +21,11 @@ internal sealed record MpiJob(string Id, string Runner, byte[] Secret, int Size,
     public const int MaxRanks = 1024;
 
     /// <summary>The key prefixes of the state entries of running jobs, and of the nodes' launchers.</summary>
-    public const string Jobs = ClusterEntry.Prefix + "mpi/jobs/";
-    public const string Launchers = ClusterEntry.Prefix + "mpi/launchers/";
+    public const string JobKeyPrefix = ClusterEntry.Prefix + "mpi/jobs/";
+    public const string LauncherKeyPrefix = ClusterEntry.Prefix + "mpi/launchers/";
 
     /// <summary>The value of a launcher's entry. It changes with the format of jobs or of their messages.</summary>
-    public const string Protocol = "1";
+    public const string ProtocolVersion = "1";
 
     /// <summary>Parses a job. Returns null if the text is not a valid job.</summary>
     public static MpiJob? Parse(string json)
@@ -50,7 +50,7 @@ internal sealed record MpiJob(string Id, string Runner, byte[] Secret, int Size,
     /// Returns the token with which a proxy on that node proves that it has read the job's entry. Each token admits one
     /// member to the group.
     /// </summary>
-    public string TicketOf(string node) =>
+    public string ComputeTicket(string node) =>
         Convert.ToHexString(HMACSHA256.HashData(Secret, Encoding.UTF8.GetBytes(node)));
 }
 

@@ -13,16 +13,16 @@ internal sealed class JobOutcome(MpiJob job)
     private const int MaxReasons = 8;
 
     private readonly ConcurrentQueue<(int Code, string Reason)> _failures = [];
-    private readonly HashSet<int> _finalized = [];
-    private readonly HashSet<int> _failed = [];
+    private readonly HashSet<int> _finalizedRanks = [];
+    private readonly HashSet<int> _failedRanks = [];
     private (int Rank, int Code)? _earlyExit;
     private bool _usesMpi;
-    private int _exited;
-    private int _codes;
+    private int _exitedCount;
+    private int _combinedExitCode;
 
     public bool HasFailed => !_failures.IsEmpty;
 
-    public bool IsKnown => HasFailed || _exited == job.Size;
+    public bool IsDecided => HasFailed || _exitedCount == job.Size;
 
     /// <summary>Records a failure of the job. May be called on any thread.</summary>
     public void Fail(int code, string reason) => _failures.Enqueue((code, reason));
@@ -32,7 +32,7 @@ internal sealed class JobOutcome(MpiJob job)
     /// </summary>
     public int ExitCodeOrThrow()
     {
-        if (!_failures.TryPeek(out var first)) return _codes;
+        if (!_failures.TryPeek(out var first)) return _combinedExitCode;
         var reasons = string.Join("; ", _failures.Select(each => each.Reason));
         throw new CommandFailure(first.Code, $"the job was ended: {reasons}");
     }
@@ -41,7 +41,7 @@ internal sealed class JobOutcome(MpiJob job)
     {
         var (kind, rank, code, data) = message;
         if (kind == JobMessageKind.Initialized) _usesMpi = true;
-        if (kind == JobMessageKind.Finalized) _finalized.Add(rank);
+        if (kind == JobMessageKind.Finalized) _finalizedRanks.Add(rank);
         if (kind == JobMessageKind.Failed) FailRank(rank, code, Encoding.UTF8.GetString(data.Span));
         // A waitpid status has the signal in its lowest 7 bits, and the exit code in its second byte.
         if (kind == JobMessageKind.Exited) OnExited(rank, signal: code & 0x7f, code: code >> 8);
@@ -52,14 +52,15 @@ internal sealed class JobOutcome(MpiJob job)
 
     private void OnExited(int rank, int signal, int code)
     {
-        _exited++;
-        _codes |= code;
+        _exitedCount++;
+        _combinedExitCode |= code;
         if (signal != 0) FailRank(rank, signal, $"was killed by signal {signal}");
-        else if (!_finalized.Contains(rank)) _earlyExit = (rank, code);
+        else if (!_finalizedRanks.Contains(rank)) _earlyExit = (rank, code);
     }
 
-    private void FailRank(int rank, int code, string what)
+    private void FailRank(int rank, int code, string reason)
     {
-        if (_failed.Count < MaxReasons && _failed.Add(rank)) Fail(code, $"rank {rank} on {job.NodeOf(rank)} {what}");
+        if (_failedRanks.Count < MaxReasons && _failedRanks.Add(rank))
+            Fail(code, $"rank {rank} on {job.NodeOf(rank)} {reason}");
     }
 }

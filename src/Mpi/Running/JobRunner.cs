@@ -18,10 +18,10 @@ internal sealed class JobRunner
     private readonly JobTasks _tasks = new();
 
     // The member id of each node's proxy.
-    private readonly Dictionary<string, string> _admitted = [];
+    private readonly Dictionary<string, string> _proxyIdsByNode = [];
 
     // The member ids of the proxies that have joined, and are neither stopped nor lost.
-    private readonly HashSet<string> _active = [];
+    private readonly HashSet<string> _activeProxyIds = [];
     private volatile string[] _awaitedNodes;
     private bool _isStopping;
 
@@ -36,25 +36,25 @@ internal sealed class JobRunner
     }
 
     /// <summary>
-    /// Runs the job and returns its exit code. <paramref name="late"/> is cancelled when the time to start is up, and
-    /// <paramref name="removed"/> when the job's entry is gone.
+    /// Runs the job and returns its exit code. <paramref name="startTimeout"/> is cancelled when the time to start is
+    /// up, and <paramref name="entryRemoved"/> when the job's entry is gone.
     /// </summary>
     public async Task<int> RunAsync(
-        Cluster cluster, CancellationToken late, CancellationToken removed, CancellationToken stop)
+        Cluster cluster, CancellationToken startTimeout, CancellationToken entryRemoved, CancellationToken stop)
     {
         using (_tasks)
-        using (late.Register(OnLate))
+        using (startTimeout.Register(OnStartTimeout))
         {
-            _tasks.Start(ending => QuorumProbe.WatchAsync(cluster, ending));
-            _tasks.Start(ReadAsync);
-            _tasks.Start(async ending =>
+            _tasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
+            _tasks.Start(ProcessGroupEventsAsync);
+            _tasks.Start(async cancellation =>
             {
-                await _streams.WriteOutputAsync(ending);
+                await _streams.WriteOutputAsync(cancellation);
                 _tasks.Complete();
             });
             try
             {
-                await _tasks.Completion.WaitAsync(removed).WaitAsync(stop);
+                await _tasks.Completion.WaitAsync(entryRemoved).WaitAsync(stop);
             }
             catch (Exception fault) when (!stop.IsCancellationRequested
                 && fault is NodeUnavailableException or OperationCanceledException)
@@ -67,7 +67,7 @@ internal sealed class JobRunner
         return _outcome.ExitCodeOrThrow();
     }
 
-    private void OnLate()
+    private void OnStartTimeout()
     {
         var nodes = _awaitedNodes;
         if (nodes.Length == 0) return;
@@ -77,69 +77,69 @@ internal sealed class JobRunner
         _tasks.Complete();
     }
 
-    private async Task ReadAsync(CancellationToken ending)
+    private async Task ProcessGroupEventsAsync(CancellationToken cancellation)
     {
-        await foreach (var groupEvent in _group.ReadAsync(ending))
+        await foreach (var groupEvent in _group.ReadAsync(cancellation))
         {
-            if (groupEvent is GroupApplication application) OnApplication(application.Program);
-            if (groupEvent is GroupMembers members) OnMembers(members);
-            if (groupEvent is GroupMessage { From: { } from } sent && _channel.Decrypt(sent) is { } message)
-                OnMessage(from, message);
-            if (_outcome.IsKnown && !_isStopping) _tasks.Start(StopAsync);
-            if (_isStopping && _active.Count == 0) _streams.EndOutput();
+            if (groupEvent is GroupApplication application) OnJoinRequest(application.Program);
+            if (groupEvent is GroupMembers members) OnMembershipChange(members);
+            if (groupEvent is GroupMessage { From: { } sender } encrypted && _channel.Decrypt(encrypted) is { } message)
+                OnMessage(sender, message);
+            if (_outcome.IsDecided && !_isStopping) _tasks.Start(StopAsync);
+            if (_isStopping && _activeProxyIds.Count == 0) _streams.EndOutput();
         }
     }
 
     /// <summary>Answers a request to join the group: admits one proxy for each node, and refuses the rest.</summary>
-    private void OnApplication(GroupMember applicant)
+    private void OnJoinRequest(GroupMember applicant)
     {
         // Bind the ticket to its first user, because others can copy it afterwards. That user may apply again after a
         // view change.
-        if (applicant.Text == _job.TicketOf(applicant.Node)) _admitted.TryAdd(applicant.Node, applicant.Id);
-        var admits = IsProxy(applicant);
-        _tasks.Start(ending => JobChannel.RetryAsync(
-            () => admits ? _group.AdmitAsync(applicant) : _group.RefuseAsync(applicant), ending));
+        if (applicant.Text == _job.ComputeTicket(applicant.Node)) _proxyIdsByNode.TryAdd(applicant.Node, applicant.Id);
+        var isAdmitted = IsProxy(applicant);
+        _tasks.Start(cancellation => JobChannel.RetryAsync(
+            () => isAdmitted ? _group.AdmitAsync(applicant) : _group.RefuseAsync(applicant), cancellation));
     }
 
-    private void OnMembers(GroupMembers members)
+    private void OnMembershipChange(GroupMembers members)
     {
-        foreach (var (proxy, because) in members.Gone)
+        foreach (var (proxy, reason) in members.Gone)
         {
-            if (!_active.Remove(proxy.Id)) continue;
-            var what = because == GoneBecause.NodeLost ? "node" : "the launcher on";
-            _outcome.Fail(ExitCode.NotConnected, $"{what} {proxy.Node} was lost");
+            if (!_activeProxyIds.Remove(proxy.Id)) continue;
+            var lostComponent = reason == GoneBecause.NodeLost ? "node" : "the launcher on";
+            _outcome.Fail(ExitCode.NotConnected, $"{lostComponent} {proxy.Node} was lost");
         }
 
-        if (_outcome.IsKnown) return;
+        if (_outcome.IsDecided) return;
         foreach (var proxy in members.Joined.Where(IsProxy))
         {
-            _active.Add(proxy.Id);
+            _activeProxyIds.Add(proxy.Id);
             _awaitedNodes = [.. _awaitedNodes.Where(node => node != proxy.Node)];
             if (_awaitedNodes is []) _tasks.Start(StartAsync);
         }
     }
 
-    private void OnMessage(GroupMember from, JobMessage message)
+    private void OnMessage(GroupMember sender, JobMessage message)
     {
-        if (message.Kind == JobMessageKind.Stopped) _active.Remove(from.Id);
+        if (message.Kind == JobMessageKind.Stopped) _activeProxyIds.Remove(sender.Id);
         _streams.OnMessage(message);
         _outcome.OnMessage(message);
     }
 
-    private bool IsProxy(GroupMember member) => _admitted.GetValueOrDefault(member.Node) == member.Id;
+    private bool IsProxy(GroupMember member) => _proxyIdsByNode.GetValueOrDefault(member.Node) == member.Id;
 
-    private async Task StartAsync(CancellationToken ending)
+    private async Task StartAsync(CancellationToken cancellation)
     {
-        await _channel.SendAsync(new(JobMessageKind.Start), ending);
-        await _streams.SendInputAsync(ending);
+        await _channel.SendAsync(new(JobMessageKind.Start), cancellation);
+        await _streams.SendInputAsync(cancellation);
     }
 
-    private async Task StopAsync(CancellationToken ending)
+    private async Task StopAsync(CancellationToken cancellation)
     {
         _isStopping = true;
-        await _channel.SendAsync(new(JobMessageKind.Stop), ending);
+        await _channel.SendAsync(new(JobMessageKind.Stop), cancellation);
         if (!_outcome.HasFailed) return;
-        await Task.Delay(DrainTimeout, ending);
+        await Task.Delay(DrainTimeout, cancellation);
         _tasks.Complete();
     }
 }

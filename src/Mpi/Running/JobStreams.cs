@@ -14,7 +14,7 @@ internal sealed class JobStreams(JobChannel channel)
     /// The size of a chunk of standard input. It fits in one part of a group message, because the node refuses a
     /// message of several parts if its sender is suspended.
     /// </summary>
-    private const int InputChunk = 30 << 10;
+    private const int InputChunkBytes = 30 << 10;
 
     // Bounded by the proxies, which wait for acknowledgements.
     private readonly Channel<JobMessage> _output = Channel.CreateUnbounded<JobMessage>();
@@ -28,30 +28,30 @@ internal sealed class JobStreams(JobChannel channel)
 
     public void EndOutput() => _output.Writer.TryComplete();
 
-    public async Task WriteOutputAsync(CancellationToken ending)
+    public async Task WriteOutputAsync(CancellationToken cancellation)
     {
-        await foreach (var message in _output.Reader.ReadAllAsync(ending))
+        await foreach (var message in _output.Reader.ReadAllAsync(cancellation))
         {
-            await OnOwnThread(() => Write(message.Code, message.Data.Span));
-            await channel.SendAsync(new(JobMessageKind.OutputWritten, message.Rank), ending);
+            await RunOnDedicatedThread(() => Write(message.Code, message.Data.Span));
+            await channel.SendAsync(new(JobMessageKind.OutputWritten, message.Rank), cancellation);
         }
     }
 
     /// <summary>Sends standard input to rank 0 one chunk at a time. An empty chunk marks the end.</summary>
-    public async Task SendInputAsync(CancellationToken ending)
+    public async Task SendInputAsync(CancellationToken cancellation)
     {
-        var buffer = new byte[InputChunk];
+        var buffer = new byte[InputChunkBytes];
         var count = 0;
         do
         {
-            await OnOwnThread(() => count = Read(buffer));
-            await channel.SendAsync(new(JobMessageKind.Input, Data: buffer.AsMemory(..count)), ending);
-            await _inputWritten.WaitAsync(ending);
+            await RunOnDedicatedThread(() => count = Read(buffer));
+            await channel.SendAsync(new(JobMessageKind.Input, Data: buffer.AsMemory(..count)), cancellation);
+            await _inputWritten.WaitAsync(cancellation);
         }
         while (count > 0);
     }
 
-    private static Task OnOwnThread(Action blocking) => Task.Factory.StartNew(
+    private static Task RunOnDedicatedThread(Action blocking) => Task.Factory.StartNew(
         blocking, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     /// <summary>Reads standard input. If that cannot be read, as under <c>nohup</c>, it counts as empty.</summary>
@@ -85,10 +85,10 @@ internal sealed class JobStreams(JobChannel channel)
     /// <summary>
     /// After a failed system call, waits until the descriptor is ready. Returns false if the error is permanent.
     /// </summary>
-    private static bool WaitToRetry(int descriptor, short wanted)
+    private static bool WaitToRetry(int descriptor, short pollEvents)
     {
         if (Marshal.GetLastPInvokeError() is not (Libc.Interrupted or Libc.TryAgain)) return false;
-        Libc.Poll([new() { Descriptor = descriptor, Wanted = wanted }], count: 1, Timeout.Infinite);
+        Libc.Poll([new() { Descriptor = descriptor, RequestedEvents = pollEvents }], count: 1, Timeout.Infinite);
         return true;
     }
 }

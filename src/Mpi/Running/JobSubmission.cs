@@ -17,40 +17,42 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
 
     public async Task<int> RunAsync(Cluster cluster, TimeSpan timeout, CancellationToken stop)
     {
-        using var starting = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        starting.CancelAfter(timeout);
-        var hosts = await FindHostsAsync(cluster, starting.Token);
+        using var startTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        startTimeout.CancelAfter(timeout);
+        var hosts = await FindHostsAsync(cluster, startTimeout.Token);
         var size = ranks ?? hosts.Length;
         // Nobody can guess the group's name, so this process is its first member and sets its rules.
         var id = RandomNumberGenerator.GetHexString(24, lowercase: true);
-        await using var group = await JobChannel.JoinAsync(cluster, id, ticket: "", starting.Token);
-        var first = await group.ReadAsync(starting.Token).OfType<GroupMembers>()
-            .FirstAsync(each => each.Members.Count > 0, starting.Token);
+        await using var group = await JobChannel.JoinAsync(cluster, id, ticket: "", startTimeout.Token);
+        var firstView = await group.ReadAsync(startTimeout.Token).OfType<GroupMembers>()
+            .FirstAsync(each => each.Members.Count > 0, startTimeout.Token);
         var secret = RandomNumberGenerator.GetBytes(32);
-        var job = new MpiJob(id, first.Members[0].Id, secret, size, [.. hosts.Take(size)], command);
-        var entry = new HoldEntry(MpiJob.Jobs + id, job.ToJson(), IsExclusive: false);
+        var job = new MpiJob(id, firstView.Members[0].Id, secret, size, [.. hosts.Take(size)], command);
+        var entry = new HoldEntry(MpiJob.JobKeyPrefix + id, job.ToJson(), IsExclusive: false);
         TextLimit.Check(entry.Value, StateLimits.Value, "the job with its arguments and variables");
-        await using var hold = await Hold.AcquireAsync(cluster.ElectionLines, entry, starting.Token);
-        return await new JobRunner(group, job).RunAsync(cluster, starting.Token, hold.Lost, stop);
+        await using var hold = await Hold.AcquireAsync(cluster.ElectionLines, entry, startTimeout.Token);
+        return await new JobRunner(group, job).RunAsync(cluster, startTimeout.Token, hold.Lost, stop);
     }
 
     private async Task<MpiHost[]> FindHostsAsync(Cluster cluster, CancellationToken stop)
     {
-        var launchers = (await cluster.State.ListAsync(MpiJob.Launchers, stop)).ToLookup(each => each.Holder);
+        var launchersByNode =
+            (await cluster.State.ListAsync(MpiJob.LauncherKeyPrefix, stop)).ToLookup(each => each.Holder);
         var membership = await cluster.GetMembershipAsync(stop);
         string[] members = [.. membership.Members.Select(each => each.Name).Order()];
         var requested = nodes?.Select(node => NodeName.AsIn(members, node));
-        string[] chosen = [.. requested ?? members.Where(launchers.Contains)];
+        string[] chosen = [.. requested ?? members.Where(launchersByNode.Contains)];
         if (chosen is [])
             throw new CommandFailure(ExitCode.Unavailable, $"MPI is off; on each node that may run ranks, {Remedy}");
         if (chosen.Distinct().Count() < chosen.Length)
             throw new CommandFailure(ExitCode.Usage, "--hosts names a node twice; for more ranks raise -n");
-        if (chosen.Except(members).FirstOrDefault() is { } stranger)
+        if (chosen.Except(members).FirstOrDefault() is { } unknownNode)
             throw new CommandFailure(
-                ExitCode.NoSuchObject, $"--hosts: '{stranger}' is none of the members: {string.Join(", ", members)}");
-        return [.. chosen.Select(node => launchers[node].FirstOrDefault() switch
+                ExitCode.NoSuchObject,
+                $"--hosts: '{unknownNode}' is none of the members: {string.Join(", ", members)}");
+        return [.. chosen.Select(node => launchersByNode[node].FirstOrDefault() switch
         {
-            { Value: MpiJob.Protocol } launcher => new MpiHost(node, launcher.Created),
+            { Value: MpiJob.ProtocolVersion } launcher => new MpiHost(node, launcher.Created),
             null => throw new CommandFailure(ExitCode.Unavailable, $"MPI is off on {node}; {Remedy} there"),
             _ => throw new CommandFailure(
                 ExitCode.Unavailable, $"the launcher on {node} is of another release; leave it out with --hosts"),

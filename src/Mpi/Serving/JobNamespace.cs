@@ -14,7 +14,7 @@ internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDispos
     /// The command that creates the namespaces. Unmounts must propagate into them, or the job would keep a resource's
     /// file system mounted.
     /// </summary>
-    private static readonly string[] Unshare =
+    private static readonly string[] UnshareCommand =
         ["/usr/bin/env", "unshare", "--pid", "--ipc", "--kill-child", "--mount-proc", "--propagation=slave"];
 
     /// <summary>
@@ -24,12 +24,12 @@ internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDispos
         .Any(line => IsRootMount(line) && (line.Contains(" shared:") || line.Contains(" master:")));
 
     /// <summary>Fails if no job could start on this machine.</summary>
-    public static void Check(RankUser user)
+    public static void CheckPrerequisites(RankUser user)
     {
         if (Libc.EffectiveUser() != 0)
             throw new CommandFailure(ExitCode.Unavailable, $"only root can start ranks as {user.Name}; use sudo");
         // Run a trivial command with the same tools that start a rank.
-        if (ChildProcess.Run([.. Unshare, .. user.Wrapper, "env", "-S", "true"]) != 0)
+        if (ChildProcess.Run([.. UnshareCommand, .. user.CommandPrefix, "env", "-S", "true"]) != 0)
             throw new CommandFailure(
                 ExitCode.Unavailable, "ranks need util-linux, GNU coreutils, and the right to create namespaces");
     }
@@ -38,9 +38,10 @@ internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDispos
     /// Starts a proxy and writes the job to its input. The input stays open, so that the proxy notices when the
     /// launcher dies.
     /// </summary>
-    public static JobNamespace Start(string[] proxy, MpiJob job)
+    public static JobNamespace Start(string[] proxyCommand, MpiJob job)
     {
-        var process = ChildProcess.WithInput(Launch.Of([.. Unshare, .. proxy]), out var input);
+        var process =
+            ChildProcess.StartWithInput(Launch.ForCommand([.. UnshareCommand, .. proxyCommand]), out var input);
         // If this write fails, the runner reports a timeout.
         _ = input.WriteAsync(Encoding.UTF8.GetBytes(job.ToJson() + "\n")).AsTask();
         return new JobNamespace(process, input);

@@ -12,10 +12,10 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
     /// <summary>How many chunks of output may await the runner's acknowledgement before the ranks block.</summary>
     private const int OutputWindow = 4;
 
-    private readonly SemaphoreSlim _window = new(OutputWindow);
+    private readonly SemaphoreSlim _outputCredits = new(OutputWindow);
     private readonly PmiExchange _exchange = new(channel, job);
     private readonly List<RankProcess> _ranks = [];
-    private readonly List<Task> _outputs = [];
+    private readonly List<Task> _outputTasks = [];
     private volatile bool _isStopping;
 
     /// <summary>
@@ -32,12 +32,12 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
             launcher.ReadToEnd();
             tasks.Complete();
         });
-        tasks.Start(ending => QuorumProbe.WatchAsync(cluster, ending));
-        tasks.Start(async ending =>
+        tasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
+        tasks.Start(async cancellation =>
         {
-            await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.TicketOf(node), ending);
+            await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.ComputeTicket(node), cancellation);
             var proxy = new JobProxy(new JobChannel(group, job), job, node, user, tasks);
-            await foreach (var groupEvent in group.ReadAsync(ending)) proxy.OnEvent(groupEvent);
+            await foreach (var groupEvent in group.ReadAsync(cancellation)) proxy.OnEvent(groupEvent);
         });
         await tasks.Completion;
     }
@@ -46,7 +46,7 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
 
     private void OnEvent(GroupEvent groupEvent)
     {
-        if (groupEvent is GroupMessage sent && channel.Decrypt(sent) is { } message) OnMessage(message);
+        if (groupEvent is GroupMessage encrypted && channel.Decrypt(encrypted) is { } message) OnMessage(message);
         if (groupEvent is not GroupMembers members) return;
         if (members.Gone.Any(each => each.Member.Id == job.Runner)) tasks.Complete();
     }
@@ -62,14 +62,14 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
                 tasks.Start(StopAsync);
                 break;
             case JobMessageKind.Input when _ranks is [{ Rank: 0 } first, ..]:
-                tasks.Start(async ending =>
+                tasks.Start(async cancellation =>
                 {
-                    if (await first.TryWriteAsync(message.Data, ending))
-                        await channel.SendAsync(new(JobMessageKind.InputWritten), ending);
+                    if (await first.TryWriteAsync(message.Data, cancellation))
+                        await channel.SendAsync(new(JobMessageKind.InputWritten), cancellation);
                 });
                 break;
             case JobMessageKind.OutputWritten when job.NodeOf(message.Rank) == node:
-                _window.Release();
+                _outputCredits.Release();
                 break;
             case JobMessageKind.Put:
                 _exchange.OnPut(message.Data.Span);
@@ -82,27 +82,28 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
 
     private void StartRanks()
     {
-        var numbers = job.RanksOn(node);
+        var rankNumbers = job.RanksOn(node);
         try
         {
-            foreach (var number in numbers) _ranks.Add(new RankProcess(job, number, user));
+            foreach (var number in rankNumbers) _ranks.Add(new RankProcess(job, number, user));
         }
         catch (IOException fault)
         {
-            var why = Encoding.UTF8.GetBytes($"could not be started: {fault.Message}");
-            var failedRank = numbers[_ranks.Count];
-            var failure = new JobMessage(JobMessageKind.Failed, failedRank, ExitCode.Unavailable, why);
-            tasks.Start(ending => channel.SendAsync(failure, ending));
+            var reason = Encoding.UTF8.GetBytes($"could not be started: {fault.Message}");
+            var failedRank = rankNumbers[_ranks.Count];
+            var failure = new JobMessage(JobMessageKind.Failed, failedRank, ExitCode.Unavailable, reason);
+            tasks.Start(cancellation => channel.SendAsync(failure, cancellation));
         }
 
         foreach (var rank in _ranks)
         {
-            tasks.Start(ending => ServeAsync(rank, ending));
-            tasks.Start(ending =>
+            tasks.Start(cancellation => ServeRankAsync(rank, cancellation));
+            tasks.Start(cancellation =>
             {
                 var forwarding = Task.WhenAll(
-                    ForwardAsync(rank, descriptor: 1, ending), ForwardAsync(rank, descriptor: 2, ending));
-                _outputs.Add(forwarding);
+                    ForwardOutputAsync(rank, descriptor: 1, cancellation),
+                    ForwardOutputAsync(rank, descriptor: 2, cancellation));
+                _outputTasks.Add(forwarding);
                 return forwarding;
             });
         }
@@ -110,31 +111,31 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         StartThread(() => RankProcess.Reap(_ranks));
     }
 
-    private async Task ServeAsync(RankProcess rank, CancellationToken ending)
+    private async Task ServeRankAsync(RankProcess rank, CancellationToken cancellation)
     {
         // The rank's last command, such as an abort, is reported before its exit.
-        await new PmiSession(rank, job, channel, _exchange).ServeAsync(ending);
+        await new PmiSession(rank, job, channel, _exchange).ServeAsync(cancellation);
         var status = await rank.Exit;
         var wasKilledByProxy = _isStopping && status == Libc.Kill;
         if (!wasKilledByProxy)
-            await channel.SendAsync(new(JobMessageKind.Exited, rank.Rank, status), ending);
+            await channel.SendAsync(new(JobMessageKind.Exited, rank.Rank, status), cancellation);
     }
 
-    private async Task ForwardAsync(RankProcess rank, int descriptor, CancellationToken ending)
+    private async Task ForwardOutputAsync(RankProcess rank, int descriptor, CancellationToken cancellation)
     {
         await foreach (var chunk in rank.ReadAsync(descriptor))
         {
-            await _window.WaitAsync(ending);
-            await channel.SendAsync(new(JobMessageKind.Output, rank.Rank, descriptor, chunk), ending);
+            await _outputCredits.WaitAsync(cancellation);
+            await channel.SendAsync(new(JobMessageKind.Output, rank.Rank, descriptor, chunk), cancellation);
         }
     }
 
-    private async Task StopAsync(CancellationToken ending)
+    private async Task StopAsync(CancellationToken cancellation)
     {
         _isStopping = true;
         foreach (var rank in _ranks) rank.Kill();
-        await Task.WhenAll([.. _outputs, .. _ranks.Select(rank => rank.Exit)]);
-        await channel.SendAsync(new(JobMessageKind.Stopped), ending);
+        await Task.WhenAll([.. _outputTasks, .. _ranks.Select(rank => rank.Exit)]);
+        await channel.SendAsync(new(JobMessageKind.Stopped), cancellation);
         tasks.Complete();
     }
 }

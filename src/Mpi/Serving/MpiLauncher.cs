@@ -15,7 +15,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     /// <summary>Runs until the process is killed. Its entry and its proxies need no cleanup.</summary>
     public async Task RunAsync()
     {
-        JobNamespace.Check(user);
+        JobNamespace.CheckPrerequisites(user);
         if (!JobNamespace.SeesUnmounts)
             Log("warning: jobs would keep the file systems of stopped resources mounted; run 'mount --make-rshared /'");
         while (true)
@@ -44,38 +44,40 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     private async Task ServeAsync()
     {
         var node = (await cluster.GetMembershipAsync()).Node;
-        var registration = new HoldEntry(MpiJob.Launchers + node, MpiJob.Protocol, IsExclusive: false);
+        var registration = new HoldEntry(MpiJob.LauncherKeyPrefix + node, MpiJob.ProtocolVersion, IsExclusive: false);
         await using var hold = await Hold.AcquireAsync(cluster.ElectionLines, registration, CancellationToken.None);
         Log($"{node} runs MPI ranks as {user.Name}");
         try
         {
-            await foreach (var update in cluster.State.WatchAsync(MpiJob.Jobs, hold.Lost))
+            await foreach (var update in cluster.State.WatchAsync(MpiJob.JobKeyPrefix, hold.Lost))
             {
                 // A snapshot lists no removals, so the jobs that it lacks have ended.
                 var endedKeys = update.IsWhole
                     ? _jobs.Keys.Except(update.Entries.Select(each => each.Key))
                     : update.Removed;
-                End(endedKeys);
-                foreach (var entry in update.Entries) Start(entry, new MpiHost(node, hold.Token));
+                EndProxies(endedKeys);
+                foreach (var entry in update.Entries) StartProxy(entry, new MpiHost(node, hold.Token));
             }
         }
         finally
         {
-            End(_jobs.Keys);
+            EndProxies(_jobs.Keys);
         }
     }
 
     /// <summary>Starts a proxy if a client holds the job's entry, and the job names this launcher.</summary>
-    private void Start(Entry entry, MpiHost self)
+    private void StartProxy(Entry entry, MpiHost self)
     {
         if (entry.Holder == "" || _jobs.ContainsKey(entry.Key)) return;
         if (MpiJob.Parse(entry.Value) is not { } job || !job.Hosts.Contains(self)) return;
         Log($"{entry.Key} from {entry.Holder}: starting {job.Command.Arguments.FirstOrDefault()}");
-        string[] proxy = [.. ProcessImage.Program, "mpi", "serve", "--user", user.Name, "--proxy", self.Node];
-        _jobs[entry.Key] = JobNamespace.Start(socket is null ? proxy : [.. proxy, "--socket", socket], job);
+        string[] proxyCommand =
+            [.. ProcessImage.SelfCommand, "mpi", "serve", "--user", user.Name, "--proxy", self.Node];
+        _jobs[entry.Key] =
+            JobNamespace.Start(socket is null ? proxyCommand : [.. proxyCommand, "--socket", socket], job);
     }
 
-    private void End(IEnumerable<string> keys)
+    private void EndProxies(IEnumerable<string> keys)
     {
         foreach (var key in keys.ToArray())
         {

@@ -17,18 +17,18 @@ internal sealed class PmiExchange(JobChannel channel, MpiJob job)
         ["PMI_process_mapping"] = $"(vector,(0,{job.Hosts.Length},1))",
     };
 
-    private TaskCompletionSource _release = NewGeneration();
-    private int _entered;
+    private TaskCompletionSource _barrierRelease = CreateBarrierRelease();
+    private int _enteredCount;
 
     public string? Get(string key) => _values.GetValueOrDefault(key);
 
-    public Task PutAsync(string key, string value, CancellationToken ending) =>
-        channel.SendAsync(new(JobMessageKind.Put, Data: Encoding.Latin1.GetBytes($"{key} {value}")), ending);
+    public Task PutAsync(string key, string value, CancellationToken cancellation) =>
+        channel.SendAsync(new(JobMessageKind.Put, Data: Encoding.Latin1.GetBytes($"{key} {value}")), cancellation);
 
-    public async Task EnterBarrierAsync(CancellationToken ending)
+    public async Task EnterBarrierAsync(CancellationToken cancellation)
     {
-        var release = Volatile.Read(ref _release).Task;
-        await channel.SendAsync(new(JobMessageKind.BarrierEntered), ending);
+        var release = Volatile.Read(ref _barrierRelease).Task;
+        await channel.SendAsync(new(JobMessageKind.BarrierEntered), cancellation);
         await release;
     }
 
@@ -40,13 +40,14 @@ internal sealed class PmiExchange(JobChannel channel, MpiJob job)
 
     public void OnBarrierEntered()
     {
-        _entered = (_entered + 1) % job.Size;
-        if (_entered != 0) return;
+        _enteredCount = (_enteredCount + 1) % job.Size;
+        if (_enteredCount != 0) return;
 
         // All ranks have entered. Release them, and prepare the next barrier.
-        var completedBarrier = Interlocked.Exchange(ref _release, NewGeneration());
+        var completedBarrier = Interlocked.Exchange(ref _barrierRelease, CreateBarrierRelease());
         completedBarrier.SetResult();
     }
 
-    private static TaskCompletionSource NewGeneration() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource CreateBarrierRelease() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

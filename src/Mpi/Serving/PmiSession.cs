@@ -16,16 +16,16 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     private const string Unsupported = "rc=-1 msg=not_supported_by_ocf";
 
     private readonly byte[] _buffer = new byte[MaxLine];
-    private int _buffered;
-    private int _puts;
+    private int _bufferedBytes;
+    private int _putCount;
 
-    public async Task ServeAsync(CancellationToken ending)
+    public async Task ServeAsync(CancellationToken cancellation)
     {
         try
         {
-            while (await ReadLineAsync(ending) is { } line)
-                if (await AnswerAsync(line, ending) is { } answer)
-                    await rank.Pmi.SendAsync(Encoding.Latin1.GetBytes($"cmd={answer}\n"), ending);
+            while (await ReadLineAsync(cancellation) is { } line)
+                if (await HandleCommandAsync(line, cancellation) is { } answer)
+                    await rank.Pmi.SendAsync(Encoding.Latin1.GetBytes($"cmd={answer}\n"), cancellation);
         }
         catch (SocketException)
         {
@@ -33,12 +33,12 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
         }
         catch (InvalidDataException fault)
         {
-            await FailAsync(ExitCode.Unavailable, fault.Message, ending);
+            await FailAsync(ExitCode.Unavailable, fault.Message, cancellation);
         }
     }
 
     /// <summary>Returns the value of the word <c>name=value</c> in a line, or null if there is none.</summary>
-    private static string? Field(string line, string name)
+    private static string? GetField(string line, string name)
     {
         var prefix = $"{name}=";
         var match = line.Split(' ').FirstOrDefault(word => word.StartsWith(prefix, StringComparison.Ordinal));
@@ -46,13 +46,13 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     }
 
     /// <summary>Handles one PMI command. Returns the answer, or null if none is to be sent.</summary>
-    private async Task<string?> AnswerAsync(string line, CancellationToken ending)
+    private async Task<string?> HandleCommandAsync(string line, CancellationToken cancellation)
     {
-        switch (Field(line, "cmd") ?? Field(line, "mcmd"))
+        switch (GetField(line, "cmd") ?? GetField(line, "mcmd"))
         {
             case "init":
-                await channel.SendAsync(new(JobMessageKind.Initialized, rank.Rank), ending);
-                var result = Field(line, "pmi_version") == "1" ? "rc=0" : Unsupported;
+                await channel.SendAsync(new(JobMessageKind.Initialized, rank.Rank), cancellation);
+                var result = GetField(line, "pmi_version") == "1" ? "rc=0" : Unsupported;
                 return $"response_to_init pmi_version=1 pmi_subversion=1 {result}";
             case "get_maxes":
                 return $"maxes kvsname_max=256 keylen_max={MaxKey} vallen_max={MaxValue}";
@@ -63,40 +63,40 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
             case "get_universe_size":
                 return "universe_size size=-1"; // Not set, as under mpiexec.
             case "put":
-                return $"put_result {await PutAsync(line, ending)}";
+                return $"put_result {await PutAsync(line, cancellation)}";
             case "get":
-                return Field(line, "kvsname") == job.Id && exchange.Get(Field(line, "key") ?? "") is { } value
+                return GetField(line, "kvsname") == job.Id && exchange.Get(GetField(line, "key") ?? "") is { } value
                     ? $"get_result rc=0 msg=success value={value}"
                     : "get_result rc=-1 msg=key_not_found value=unknown";
             case "barrier_in":
-                var firstCompleted = await Task.WhenAny(exchange.EnterBarrierAsync(ending), rank.Exit);
+                var firstCompleted = await Task.WhenAny(exchange.EnterBarrierAsync(cancellation), rank.Exit);
                 await firstCompleted; // Rethrows its exception, if any.
                 return rank.Exit.IsCompleted ? null : "barrier_out";
             case "finalize":
-                await channel.SendAsync(new(JobMessageKind.Finalized, rank.Rank), ending);
+                await channel.SendAsync(new(JobMessageKind.Finalized, rank.Rank), cancellation);
                 return "finalize_ack";
             case "abort":
-                var code = int.TryParse(Field(line, "exitcode"), out var given) ? given : 1;
-                await FailAsync(code & 0xff, $"aborted with code {code}", ending);
+                var code = int.TryParse(GetField(line, "exitcode"), out var parsedCode) ? parsedCode : 1;
+                await FailAsync(code & 0xff, $"aborted with code {code}", cancellation);
                 return null;
             case "spawn":
-                return await SkipSpawnAsync(ending) ? $"spawn_result {Unsupported}" : null;
+                return await SkipSpawnAsync(cancellation) ? $"spawn_result {Unsupported}" : null;
             case ("publish_name" or "unpublish_name" or "lookup_name") and var command:
                 return $"{command.Replace("_name", "_result")} {Unsupported}";
             default:
-                var shown = string.Concat(line.Take(60).Select(each => char.IsControl(each) ? '?' : each));
-                throw new InvalidDataException($"sent '{shown}', which is no command of PMI 1.1");
+                var printableLine = string.Concat(line.Take(60).Select(each => char.IsControl(each) ? '?' : each));
+                throw new InvalidDataException($"sent '{printableLine}', which is no command of PMI 1.1");
         }
     }
 
-    private async Task<string> PutAsync(string line, CancellationToken ending)
+    private async Task<string> PutAsync(string line, CancellationToken cancellation)
     {
-        if (Field(line, "kvsname") != job.Id) return "rc=-1 msg=unknown_kvsname";
-        if (Field(line, "key") is not { Length: > 0 and <= MaxKey } key) return "rc=-1 msg=invalid_key";
-        if (Field(line, "value") is not { Length: <= MaxValue } value) return "rc=-1 msg=invalid_value";
-        if (_puts == MaxPuts) return $"rc=-1 msg=more_than_{MaxPuts}_puts";
-        _puts++;
-        await exchange.PutAsync(key, value, ending);
+        if (GetField(line, "kvsname") != job.Id) return "rc=-1 msg=unknown_kvsname";
+        if (GetField(line, "key") is not { Length: > 0 and <= MaxKey } key) return "rc=-1 msg=invalid_key";
+        if (GetField(line, "value") is not { Length: <= MaxValue } value) return "rc=-1 msg=invalid_value";
+        if (_putCount == MaxPuts) return $"rc=-1 msg=more_than_{MaxPuts}_puts";
+        _putCount++;
+        await exchange.PutAsync(key, value, cancellation);
         return "rc=0 msg=success";
     }
 
@@ -104,39 +104,39 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     /// Skips one block of a spawn command, which has a block of lines for each program. Returns true if it was the last
     /// block.
     /// </summary>
-    private async Task<bool> SkipSpawnAsync(CancellationToken ending)
+    private async Task<bool> SkipSpawnAsync(CancellationToken cancellation)
     {
         string? total = null, sent = null;
-        while (await ReadLineAsync(ending) is { } line and not "endcmd")
+        while (await ReadLineAsync(cancellation) is { } line and not "endcmd")
         {
-            total ??= Field(line, "totspawns");
-            sent ??= Field(line, "spawnssofar");
+            total ??= GetField(line, "totspawns");
+            sent ??= GetField(line, "spawnssofar");
         }
 
         return sent == total;
     }
 
-    private Task FailAsync(int code, string what, CancellationToken ending) =>
-        channel.SendAsync(new(JobMessageKind.Failed, rank.Rank, code, Encoding.UTF8.GetBytes(what)), ending);
+    private Task FailAsync(int code, string reason, CancellationToken cancellation) =>
+        channel.SendAsync(new(JobMessageKind.Failed, rank.Rank, code, Encoding.UTF8.GetBytes(reason)), cancellation);
 
     /// <summary>Reads the rank's next line. Returns null once the rank has closed the socket.</summary>
-    private async Task<string?> ReadLineAsync(CancellationToken ending)
+    private async Task<string?> ReadLineAsync(CancellationToken cancellation)
     {
         var length = FindNewline();
         while (length < 0)
         {
-            if (_buffered == MaxLine) throw new InvalidDataException($"sent a PMI line of over {MaxLine} bytes");
-            var count = await rank.Pmi.ReceiveAsync(_buffer.AsMemory(_buffered), ending);
+            if (_bufferedBytes == MaxLine) throw new InvalidDataException($"sent a PMI line of over {MaxLine} bytes");
+            var count = await rank.Pmi.ReceiveAsync(_buffer.AsMemory(_bufferedBytes), cancellation);
             if (count == 0) return null;
-            _buffered += count;
+            _bufferedBytes += count;
             length = FindNewline();
         }
 
         var line = Encoding.Latin1.GetString(_buffer, 0, length);
-        _buffered -= length + 1;
-        _buffer.AsSpan(length + 1, _buffered).CopyTo(_buffer);
+        _bufferedBytes -= length + 1;
+        _buffer.AsSpan(length + 1, _bufferedBytes).CopyTo(_buffer);
         return line;
     }
 
-    private int FindNewline() => _buffer.AsSpan(.._buffered).IndexOf((byte)'\n');
+    private int FindNewline() => _buffer.AsSpan(.._bufferedBytes).IndexOf((byte)'\n');
 }

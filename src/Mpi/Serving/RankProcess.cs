@@ -39,7 +39,7 @@ internal sealed class RankProcess
 
     // Our ends of the rank's standard input, output and error, indexed by descriptor.
     private readonly PipeStream[] _pipes;
-    private readonly int _id;
+    private readonly int _processId;
 
     /// <exception cref="IOException">The machine lacks processes, memory or descriptors.</exception>
     public RankProcess(MpiJob job, int rank, RankUser user)
@@ -47,20 +47,21 @@ internal sealed class RankProcess
         const int unix = 1, stream = 1; // AF_UNIX, SOCK_STREAM
         Rank = rank;
         // These become the child's descriptors 0 to 3: the standard streams and the PMI socket.
-        var theirs = new int[4];
+        var childDescriptors = new int[4];
         var sockets = new int[2];
         _pipes =
         [
-            OpenPipe(PipeDirection.Out, user, out theirs[0]),
-            OpenPipe(PipeDirection.In, user, out theirs[1]),
-            OpenPipe(PipeDirection.In, user, out theirs[2]),
+            OpenPipe(PipeDirection.Out, user, out childDescriptors[0]),
+            OpenPipe(PipeDirection.In, user, out childDescriptors[1]),
+            OpenPipe(PipeDirection.In, user, out childDescriptors[2]),
         ];
-        Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, protocol: 0, sockets));
+        ThrowIfFailed(Libc.SocketPair(unix, stream | Libc.CloseOnExec, protocol: 0, sockets));
         Pmi = new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true));
-        theirs[3] = sockets[1];
-        _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
-        foreach (var descriptor in theirs) Libc.Close(descriptor);
-        if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id)); // A failure is a negated errno.
+        childDescriptors[3] = sockets[1];
+        _processId = Spawn.StartDetached(BuildLaunch(job, rank, user), childDescriptors);
+        foreach (var descriptor in childDescriptors) Libc.Close(descriptor);
+        // A failure is a negated errno.
+        if (_processId < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_processId));
         if (rank != 0) _pipes[0].Dispose(); // Only rank 0 gets standard input.
     }
 
@@ -77,7 +78,7 @@ internal sealed class RankProcess
     /// <summary>Collects the ranks, and the orphans that process 1 inherits, until no child is left.</summary>
     public static void Reap(IEnumerable<RankProcess> ranks)
     {
-        var running = ranks.ToDictionary(rank => rank._id);
+        var running = ranks.ToDictionary(rank => rank._processId);
         while (true)
         {
             var id = Libc.Wait(process: -1, out var status, options: 0);
@@ -91,18 +92,18 @@ internal sealed class RankProcess
     /// <summary>Kills the rank's process group, and stops waiting for its output.</summary>
     public void Kill()
     {
-        Libc.Signal(-_id, Libc.Kill);
+        Libc.Signal(-_processId, Libc.Kill);
         _killed.Cancel();
     }
 
     /// <summary>Writes to the rank's standard input, or closes it if <paramref name="input"/> is empty.</summary>
     /// <returns>False if the rank has closed its end.</returns>
-    public async Task<bool> TryWriteAsync(ReadOnlyMemory<byte> input, CancellationToken ending)
+    public async Task<bool> TryWriteAsync(ReadOnlyMemory<byte> input, CancellationToken cancellation)
     {
         try
         {
             if (input.IsEmpty) await _pipes[0].DisposeAsync();
-            else await _pipes[0].WriteAsync(input, ending);
+            else await _pipes[0].WriteAsync(input, cancellation);
             return true;
         }
         catch (IOException)
@@ -125,7 +126,7 @@ internal sealed class RankProcess
 
         // A daemon of the rank may keep the pipe open, so only what is there now is read.
         var handle = (int)pipe.SafePipeHandle.DangerousGetHandle();
-        Check(Libc.SetFlags(handle, Libc.SetStatusFlags, Libc.NonBlocking));
+        ThrowIfFailed(Libc.SetFlags(handle, Libc.SetStatusFlags, Libc.NonBlocking));
         for (var i = 0; i < MaxChunksInPipe; i++)
         {
             var count = (int)Libc.Read(handle, buffer, ChunkSize);
@@ -146,41 +147,41 @@ internal sealed class RankProcess
         }
     }
 
-    private static Launch SpecOf(MpiJob job, int rank, RankUser user)
+    private static Launch BuildLaunch(MpiJob job, int rank, RankUser user)
     {
         var node = job.NodeOf(rank);
-        var local = job.RanksOn(node);
+        var localRanks = job.RanksOn(node);
         string[] variables =
         [
             SearchPath, $"HOME={user.Home}", $"USER={user.Name}", $"LOGNAME={user.Name}", .. job.Command.Environment,
             "PMI_FD=3", $"PMI_RANK={rank}", $"PMI_SIZE={job.Size}",
-            $"MPI_LOCALNRANKS={local.Length}", $"MPI_LOCALRANKID={local.IndexOf(rank)}",
+            $"MPI_LOCALNRANKS={localRanks.Length}", $"MPI_LOCALRANKID={localRanks.IndexOf(rank)}",
         ];
         // Pass the variables as the values of V0, V1 and so on, and let env unpack them last. This way LD_PRELOAD does
         // not affect the programs that still run as root, and ps shows no values.
-        var unpack = "-i" + string.Concat(variables.Select((_, i) => $" ${{V{i}}}"));
+        var envSplitString = "-i" + string.Concat(variables.Select((_, i) => $" ${{V{i}}}"));
         string[] arguments =
         [
-            .. user.Wrapper, "env", "-S", unpack,
+            .. user.CommandPrefix, "env", "-S", envSplitString,
             "/bin/sh", "-c", Script, $"rank {rank} on {node}", job.Command.Directory, .. job.Command.Arguments,
         ];
-        string[] packed = [SearchPath, .. variables.Select((variable, i) => $"V{i}={variable}")];
-        return new Launch("/usr/bin/env", arguments, packed);
+        string[] packedVariables = [SearchPath, .. variables.Select((variable, i) => $"V{i}={variable}")];
+        return new Launch("/usr/bin/env", arguments, packedVariables);
     }
 
-    private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int theirs)
+    private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int childDescriptors)
     {
         Span<int> ends = stackalloc int[2];
-        Check(Libc.Pipe(ends, Libc.CloseOnExec));
+        ThrowIfFailed(Libc.Pipe(ends, Libc.CloseOnExec));
         Libc.SetOwner(ends[0], user.Id, user.Group); // Only the owner can open /dev/stdout.
         var readEnd = ends[0];
         var writeEnd = ends[1];
-        var ours = direction == PipeDirection.In ? readEnd : writeEnd;
-        theirs = direction == PipeDirection.In ? writeEnd : readEnd;
-        return new AnonymousPipeClientStream(direction, new SafePipeHandle(ours, ownsHandle: true));
+        var parentEnd = direction == PipeDirection.In ? readEnd : writeEnd;
+        childDescriptors = direction == PipeDirection.In ? writeEnd : readEnd;
+        return new AnonymousPipeClientStream(direction, new SafePipeHandle(parentEnd, ownsHandle: true));
     }
 
-    private static void Check(int result)
+    private static void ThrowIfFailed(int result)
     {
         if (result < 0) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
     }

@@ -7,7 +7,7 @@ namespace Ocf.Mpi;
 internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
 {
     /// <summary>A command prefix that runs the command after it as this user, for good, at a low priority.</summary>
-    public string[] Wrapper =>
+    public string[] CommandPrefix =>
     [
         "chrt", "--other", "0", "nice", "-n", "10",
         "setpriv", $"--reuid={Id}", $"--regid={Group}", "--clear-groups", "--inh-caps=-all", "--no-new-privs",
@@ -15,15 +15,15 @@ internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
 
     public static RankUser Find(string name)
     {
-        const int idAt = 16, groupAt = 20, homeAt = 32; // In struct passwd.
-        var entry = Libc.FindUser(name);
-        if (entry == 0)
+        const int userIdOffset = 16, groupIdOffset = 20, homeOffset = 32; // In struct passwd.
+        var passwd = Libc.FindUser(name);
+        if (passwd == 0)
             throw new CommandFailure(ExitCode.Usage, $"--user: there is no user '{name}'; create one with useradd");
-        var id = unchecked((uint)Marshal.ReadInt32(entry, idAt));
-        var group = unchecked((uint)Marshal.ReadInt32(entry, groupAt));
+        var id = unchecked((uint)Marshal.ReadInt32(passwd, userIdOffset));
+        var group = unchecked((uint)Marshal.ReadInt32(passwd, groupIdOffset));
         if (id == 0 || group == 0)
             throw new CommandFailure(
                 ExitCode.Usage, $"--user: '{name}' has root's user or group id; name an unprivileged user");
-        return new RankUser(name, id, group, Marshal.PtrToStringUTF8(Marshal.ReadIntPtr(entry, homeAt)) ?? "/");
+        return new RankUser(name, id, group, Marshal.PtrToStringUTF8(Marshal.ReadIntPtr(passwd, homeOffset)) ?? "/");
     }
 }

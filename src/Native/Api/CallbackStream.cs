@@ -11,10 +11,11 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
     private const int MaxBacklogBytes = 64 << 20;
 
     /// <summary>The overhead that is counted for each pending callback, besides its data.</summary>
-    private const int CallbackBytes = 256;
+    private const int CallbackOverheadBytes = 256;
 
     // Completes when the first callback is posted. If it fails before that, nothing is ever posted.
-    private readonly TaskCompletionSource<bool> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<bool> _firstCallback =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
     private long _backlogBytes;
 
@@ -26,12 +27,12 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         Open();
         try
         {
-            Session.Wait(_first.Task.WaitAsync, timeout);
+            Session.Wait(_firstCallback.Task.WaitAsync, timeout);
         }
         catch (Exception fault)
         {
             // If a callback was posted just in time, the open counts as successful.
-            if (!FailUnlessStarted(fault)) return Id;
+            if (!TryFailOpen(fault)) return Id;
             Cancel();
             throw;
         }
@@ -53,41 +54,41 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         catch (Exception fault) when (!Stopped.IsCancellationRequested)
         {
             // Do not assume that the node has ended, because it may have dropped only this connection.
-            throw await Session.ExplainAsync(
+            throw await Session.TranslateErrorAsync(
                 fault is NodeUnavailableException ? new OutcomeUnknownException(fault.Message) : fault);
         }
     }
 
     protected sealed override void OnLost(Exception fault)
     {
-        if (!FailUnlessStarted(fault)) PostLoss(fault, OnEnd);
+        if (!TryFailOpen(fault)) PostLoss(fault, OnEnd);
     }
 
     /// <summary>Queues a callback whose data takes <paramref name="bytes"/> bytes of the backlog.</summary>
     protected void Post(int bytes, Action callback)
     {
-        var backlogBytes = Interlocked.Add(ref _backlogBytes, bytes + CallbackBytes);
+        var backlogBytes = Interlocked.Add(ref _backlogBytes, bytes + CallbackOverheadBytes);
         if (backlogBytes > MaxBacklogBytes)
         {
-            Lose(new ErrnoException(Errno.ENOBUFS, "64 MiB of callbacks were pending; call ocf_dispatch sooner"));
+            MarkLost(new ErrnoException(Errno.ENOBUFS, "64 MiB of callbacks were pending; call ocf_dispatch sooner"));
             return;
         }
 
         lock (_gate)
         {
-            if (_first.Task.IsFaulted) return;
+            if (_firstCallback.Task.IsFaulted) return;
             Session.Mailbox.Post(WhileOpen(() =>
             {
-                Interlocked.Add(ref _backlogBytes, -bytes - CallbackBytes);
+                Interlocked.Add(ref _backlogBytes, -bytes - CallbackOverheadBytes);
                 callback();
             }));
-            _first.TrySetResult(true);
+            _firstCallback.TrySetResult(true);
         }
     }
 
     /// <summary>Makes the open fail. Returns false if that is too late, because a callback has been posted.</summary>
-    private bool FailUnlessStarted(Exception fault)
+    private bool TryFailOpen(Exception fault)
     {
-        lock (_gate) return _first.TrySetException(fault) || _first.Task.IsFaulted;
+        lock (_gate) return _firstCallback.TrySetException(fault) || _firstCallback.Task.IsFaulted;
     }
 }

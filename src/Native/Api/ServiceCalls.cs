@@ -15,7 +15,8 @@ internal static class ServiceCalls
     /// <summary>
     /// Changes the replicated state, retrying while there is no quorum until the caller's timeout expires.
     /// </summary>
-    public static T Change<T>(this Session session, Func<CancellationToken, Task<T>> change, TimeSpan timeout) =>
+    public static T ChangeWithRetry<T>(
+        this Session session, Func<CancellationToken, Task<T>> change, TimeSpan timeout) =>
         session.Wait(async cancellation =>
         {
             while (true)
@@ -33,7 +34,7 @@ internal static class ServiceCalls
     /// <summary>
     /// Makes a request to a barrier or voting group, and translates its failure into an error number.
     /// </summary>
-    public static T Ask<T>(
+    public static T CallService<T>(
         this Session session, Func<CancellationToken, Task<T>> call, TimeSpan timeout, string? awaited = null) =>
         session.Wait(async cancellation =>
         {
@@ -43,17 +44,17 @@ internal static class ServiceCalls
             }
             catch (Exception fault)
             {
-                throw await session.ExplainAsync(fault);
+                throw await session.TranslateErrorAsync(fault);
             }
         }, timeout, awaited);
 
     /// <summary>
     /// Translates an exception of the .NET client into one with an error number. Returns it unchanged if none applies.
     /// </summary>
-    public static async Task<Exception> ExplainAsync(this Session session, Exception fault)
+    public static async Task<Exception> TranslateErrorAsync(this Session session, Exception fault)
     {
         if (fault is OutcomeUnknownException && await HasNodeEndedAsync(session))
-            return session.EndedFault();
+            return session.CreateEndedError();
         Errno? errno = fault switch
         {
             OutcomeUnknownException => Errno.ECONNRESET,
@@ -73,9 +74,9 @@ internal static class ServiceCalls
     /// </summary>
     private static async Task<bool> HasNodeEndedAsync(Session session)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.Ended);
-        limit.CancelAfter(ProbeTimeout);
-        Task probe = session.Cluster.GetMembershipAsync(limit.Token);
+        using var probeTimeout = CancellationTokenSource.CreateLinkedTokenSource(session.Ended);
+        probeTimeout.CancelAfter(ProbeTimeout);
+        Task probe = session.Cluster.GetMembershipAsync(probeTimeout.Token);
         await probe.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return session.Ended.IsCancellationRequested || probe.Exception?.InnerException is NodeUnavailableException;
     }

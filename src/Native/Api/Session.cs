@@ -19,7 +19,7 @@ internal sealed class Session : IDisposable
 
     private readonly CancellationTokenSource _ended = new();
     private readonly CancellationTokenSource _closed = new();
-    private readonly ConcurrentBag<Task> _closing = [];
+    private readonly ConcurrentBag<Task> _pendingReleases = [];
     private readonly string _socket;
     private readonly Cluster? _cluster;
     private volatile bool _lacksQuorum;
@@ -39,7 +39,7 @@ internal sealed class Session : IDisposable
             _cluster = new Cluster(_socket);
             Stack = new OcfStack(_cluster);
             var connection = Wait(_cluster.ConnectAsync, ConnectTimeout);
-            _ = EndAfterAsync(WatchNodeAsync(connection));
+            _ = EndSessionAfterAsync(WatchNodeAsync(connection));
         }
         catch
         {
@@ -52,7 +52,7 @@ internal sealed class Session : IDisposable
         Errno.ENOTSUP, "this call needs an Ocf node; Corosync serves only membership, quorum and groups");
 
     /// <summary>The cluster stack, Ocf or Corosync, that serves membership, quorum and groups.</summary>
-    public IStack Stack { get; }
+    public IClusterStack Stack { get; }
 
     /// <summary>The queue of callbacks that <c>ocf_dispatch</c> runs.</summary>
     public Mailbox Mailbox { get; }
@@ -77,18 +77,18 @@ internal sealed class Session : IDisposable
     /// </remarks>
     public T Wait<T>(Func<CancellationToken, Task<T>> call, TimeSpan timeout, string? awaited = null)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ended);
-        limit.CancelAfter(timeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Ended);
+        deadline.CancelAfter(timeout);
         try
         {
             Ended.ThrowIfCancellationRequested();
-            return call(limit.Token).GetAwaiter().GetResult();
+            return call(deadline.Token).GetAwaiter().GetResult();
         }
-        catch (OperationCanceledException) when (limit.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
             awaited ??= _lacksQuorum ? "quorum; see 'ocf status'" : $"an answer from {_socket}";
             throw Ended.IsCancellationRequested
-                ? EndedFault()
+                ? CreateEndedError()
                 : new TimeoutException($"timed out after {timeout.TotalMilliseconds} ms waiting for {awaited}");
         }
     }
@@ -99,7 +99,7 @@ internal sealed class Session : IDisposable
     /// </summary>
     public void DelayClose(Task release)
     {
-        if (Closed.IsCancellationRequested) _closing.Add(release);
+        if (Closed.IsCancellationRequested) _pendingReleases.Add(release);
     }
 
     public void Dispose()
@@ -107,10 +107,10 @@ internal sealed class Session : IDisposable
         Mailbox.Dispose();
         _closed.Cancel();
         _ended.Cancel();
-        Task.WaitAny([Task.WhenAll(_closing)], CloseTimeout);
+        Task.WaitAny([Task.WhenAll(_pendingReleases)], CloseTimeout);
     }
 
-    public ErrnoException EndedFault() => Closed.IsCancellationRequested
+    public ErrnoException CreateEndedError() => Closed.IsCancellationRequested
         ? new(Errno.EBADF, "the session was closed")
         : new(Errno.ENOTCONN, $"{_socket}: the node has ended or is frozen; close this session and open another");
 
@@ -120,7 +120,7 @@ internal sealed class Session : IDisposable
         corosync.Start(Ended);
         Wait(corosync.AwaitConnectedAsync, ConnectTimeout);
         Closed.Register(() => DelayClose(corosync.Ended));
-        _ = EndAfterAsync(corosync.Ended);
+        _ = EndSessionAfterAsync(corosync.Ended);
         return corosync;
     }
 
@@ -129,17 +129,17 @@ internal sealed class Session : IDisposable
     {
         using (connection)
         {
-            await LastingConnection.WatchAsync(connection, Ended);
+            await ConnectionKeepAlive.StartMembershipWatchAsync(connection, Ended);
             while (await connection.ReadAnyAsync(Ended) is { } response)
                 if (response.Answer is MembershipTold view)
                     _lacksQuorum = !view.IsQuorate;
         }
     }
 
-    private async Task EndAfterAsync(Task loss)
+    private async Task EndSessionAfterAsync(Task connectionEnded)
     {
-        await loss.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await connectionEnded.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _ended.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        Mailbox.Fail(EndedFault());
+        Mailbox.Fail(CreateEndedError());
     }
 }

@@ -8,13 +8,13 @@ internal abstract class SessionHandle(Session session)
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly Lock _losing = new();
+    private readonly Lock _lossLock = new();
     private CancellationTokenRegistration _onEnded;
     private CancellationTokenRegistration _onClosed;
     private volatile Exception? _loss;
 
     // Set once the client must get no more callbacks: the handle is closed, or its loss has been reported.
-    private volatile bool _isSilent;
+    private volatile bool _suppressCallbacks;
     private bool _isClosed;
 
     public int Id { get; private set; }
@@ -29,7 +29,7 @@ internal abstract class SessionHandle(Session session)
         Id = Handles.Add(this);
         OnOpened();
         _onClosed = session.Closed.Register(Cancel);
-        _onEnded = session.Ended.Register(() => Lose(session.EndedFault()));
+        _onEnded = session.Ended.Register(() => MarkLost(session.CreateEndedError()));
         _ = HoldUntilLostAsync();
         return Id;
     }
@@ -59,10 +59,10 @@ internal abstract class SessionHandle(Session session)
     }
 
     /// <summary>Records the first failure of an open handle, reports it, and stops the background task.</summary>
-    protected void Lose(Exception fault)
+    protected void MarkLost(Exception fault)
     {
         // The end of the session waits for this lock, so that its mailbox fails only after the callback is posted.
-        lock (_losing)
+        lock (_lossLock)
         {
             if (_loss is not null || _isClosed) return;
             _loss = fault;
@@ -72,7 +72,7 @@ internal abstract class SessionHandle(Session session)
         _ = _stop.CancelAsync();
     }
 
-    protected void ThrowIfOver()
+    protected void ThrowIfClosedOrLost()
     {
         if (_isClosed) throw new ErrnoException(Errno.EBADF, "the handle was closed");
         if (_loss is { } loss) throw loss;
@@ -81,16 +81,16 @@ internal abstract class SessionHandle(Session session)
     /// <summary>
     /// Runs a call. If the handle is closed or lost before or during a failing call, throws that error instead.
     /// </summary>
-    protected T Guard<T>(Func<T> call)
+    protected T RunGuarded<T>(Func<T> call)
     {
         try
         {
-            ThrowIfOver();
+            ThrowIfClosedOrLost();
             return call();
         }
         catch
         {
-            ThrowIfOver();
+            ThrowIfClosedOrLost();
             throw;
         }
     }
@@ -100,24 +100,24 @@ internal abstract class SessionHandle(Session session)
     /// </summary>
     protected Action WhileOpen(Action callback) => () =>
     {
-        if (!_isSilent) callback();
+        if (!_suppressCallbacks) callback();
     };
 
     protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WhileOpen(callback), Stopped);
 
-    protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> lost, nint context) =>
-        PostLoss(fault, error => lost(Id, error, context));
+    protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> onLost, nint context) =>
+        PostLoss(fault, error => onLost(Id, error, context));
 
-    protected void PostLoss(Exception fault, Action<Errno> lost) => session.Mailbox.Post(WhileOpen(() =>
+    protected void PostLoss(Exception fault, Action<Errno> onLost) => session.Mailbox.Post(WhileOpen(() =>
     {
-        _isSilent = true;
-        lost(Posix.Report(fault));
+        _suppressCallbacks = true;
+        onLost(Posix.RecordError(fault));
     }));
 
     /// <summary>Closes the handle without waiting for the background task.</summary>
     protected void Cancel()
     {
-        _isSilent = true;
+        _suppressCallbacks = true;
         var wasClosed = Interlocked.Exchange(ref _isClosed, true);
         if (wasClosed) return;
         Handles.TryRemove(Id);
@@ -136,7 +136,7 @@ internal abstract class SessionHandle(Session session)
         }
         catch (Exception fault)
         {
-            Lose(session.Ended.IsCancellationRequested ? session.EndedFault() : fault);
+            MarkLost(session.Ended.IsCancellationRequested ? session.CreateEndedError() : fault);
         }
 
         _released.SetResult();

@@ -31,9 +31,9 @@ internal abstract class CorosyncHandle : IDisposable
     private const int AnswerPollMilliseconds = 5;
 
     private readonly PolledSocket _socket;
-    private readonly Dictionary<ulong, Action<ClientTold>> _calls = [];
-    private readonly Queue<Action> _pending = [];
-    private readonly Lock _running = new();
+    private readonly Dictionary<ulong, Action<ClientTold>> _answerHandlers = [];
+    private readonly Queue<Action> _pendingCallbacks = [];
+    private readonly Lock _callbackLock = new();
     private readonly CancellationTokenSource _ended = new();
     private ulong _lastCall;
     private Exception? _failure;
@@ -78,21 +78,21 @@ internal abstract class CorosyncHandle : IDisposable
         lock (Gate)
         {
             if (_failure is not null) return;
-            _pending.Enqueue(callback);
+            _pendingCallbacks.Enqueue(callback);
             if (_socket.IsHeld || _isWaking) return;
             // Only the node can make the descriptor readable, so send it a request. Any answer will do.
             _isWaking = true;
-            Begin(new AskGroupService(), _ => _isWaking = false);
+            BeginCall(new AskGroupService(), _ => _isWaking = false);
         }
     }
 
     /// <summary>Begins a call and returns its number. A handler that throws fails the handle.</summary>
-    public ulong Begin(ClientRequest request, Action<ClientTold> onAnswer)
+    public ulong BeginCall(ClientRequest request, Action<ClientTold> onAnswer)
     {
         lock (Gate)
         {
             _lastCall++;
-            _calls[_lastCall] = onAnswer;
+            _answerHandlers[_lastCall] = onAnswer;
             Send(new ClientAsk(_lastCall, request));
             return _lastCall;
         }
@@ -101,7 +101,7 @@ internal abstract class CorosyncHandle : IDisposable
     public void Cancel(ulong call)
     {
         lock (Gate)
-            if (_calls.Remove(call))
+            if (_answerHandlers.Remove(call))
                 Send(new ClientAsk(call));
     }
 
@@ -109,14 +109,15 @@ internal abstract class CorosyncHandle : IDisposable
     public T Ask<T>(ClientRequest request) where T : ClientAnswer
     {
         ClientTold? first = null;
-        var call = Begin(request, response => first ??= response);
-        Await(() => first is not null);
+        var call = BeginCall(request, response => first ??= response);
+        WaitUntil(() => first is not null);
         Cancel(call);
-        return Connection.Accept(first)?.Answer as T ?? throw new NodeUnavailableException("the answer was lost");
+        return Connection.EnsureAccepted(first)?.Answer as T
+            ?? throw new NodeUnavailableException("the answer was lost");
     }
 
     /// <summary>Handles answers until the condition holds, which is checked under <see cref="Gate"/>.</summary>
-    public void Await(Func<bool> condition)
+    public void WaitUntil(Func<bool> condition)
     {
         var deadline = Environment.TickCount64 + TimeoutMilliseconds;
         while (true)
@@ -152,7 +153,7 @@ internal abstract class CorosyncHandle : IDisposable
             bool hasRead;
             lock (Gate)
             {
-                hasRead = _pending.Count > 0 || Receive();
+                hasRead = _pendingCallbacks.Count > 0 || Receive();
                 if (reads == 0) wasReadable = _socket.IsHeld;
             }
 
@@ -190,7 +191,7 @@ internal abstract class CorosyncHandle : IDisposable
         lock (Gate)
         {
             _isDisposed = true;
-            _pending.Clear();
+            _pendingCallbacks.Clear();
             Fail(new CsException(CsError.BadHandle, "the handle was finalized"));
             _socket.Dispose();
         }
@@ -210,12 +211,12 @@ internal abstract class CorosyncHandle : IDisposable
         try
         {
             if (_failure is not null || !_socket.Fill()) return false;
-            while (_socket.Next() is { } response)
+            while (_socket.DecodeNext() is { } response)
             {
                 // No call has the number 0, so such a response is a refusal that concerns the whole connection.
                 if (response.Call == 0) throw new CsException(CsError.NotSupported, response.Why);
-                if (!_calls.TryGetValue(response.Call, out var onAnswer)) continue;
-                if (response.IsLast) _calls.Remove(response.Call);
+                if (!_answerHandlers.TryGetValue(response.Call, out var onAnswer)) continue;
+                if (response.IsLast) _answerHandlers.Remove(response.Call);
                 onAnswer(response);
             }
         }
@@ -227,11 +228,11 @@ internal abstract class CorosyncHandle : IDisposable
         return true;
     }
 
-    private void Send(ClientAsk ask)
+    private void Send(ClientAsk request)
     {
         try
         {
-            if (_failure is null) _socket.Send(ask);
+            if (_failure is null) _socket.Send(request);
         }
         catch (NodeUnavailableException fault)
         {
@@ -242,13 +243,13 @@ internal abstract class CorosyncHandle : IDisposable
     /// <summary>Runs at most the callbacks that are pending now. Returns false if there is none.</summary>
     private bool RunPending(bool isSingle)
     {
-        lock (_running)
+        lock (_callbackLock)
         {
             var count = 0;
-            var most = isSingle ? 1 : Math.Max(1, _pending.Count);
-            while (count < most)
+            var maxCallbacks = isSingle ? 1 : Math.Max(1, _pendingCallbacks.Count);
+            while (count < maxCallbacks)
             {
-                var callback = Take();
+                var callback = DequeueCallback();
                 if (callback is null) break;
                 callback();
                 count++;
@@ -259,11 +260,11 @@ internal abstract class CorosyncHandle : IDisposable
     }
 
     /// <summary>Returns the next callback, or null. Throws the handle's failure once no callback is left.</summary>
-    private Action? Take()
+    private Action? DequeueCallback()
     {
         lock (Gate)
         {
-            if (!_pending.TryDequeue(out var callback) && !_isDisposed) ThrowIfFailed();
+            if (!_pendingCallbacks.TryDequeue(out var callback) && !_isDisposed) ThrowIfFailed();
             ReleaseIfIdle();
             return callback;
         }
@@ -272,6 +273,6 @@ internal abstract class CorosyncHandle : IDisposable
     /// <summary>Lets the descriptor stop being readable when there is nothing left to dispatch.</summary>
     private void ReleaseIfIdle()
     {
-        if (_pending.Count == 0 && _failure is null) _socket.Release();
+        if (_pendingCallbacks.Count == 0 && _failure is null) _socket.Release();
     }
 }

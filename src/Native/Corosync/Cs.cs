@@ -11,7 +11,7 @@ internal static class Cs
         }
         catch (Exception fault)
         {
-            return ErrorOf(fault);
+            return ToCsError(fault);
         }
     }
 
@@ -21,8 +21,8 @@ internal static class Cs
         return CsError.Ok;
     });
 
-    // Posix.Report is called for a CsException too, because it also records the message as the last error.
-    private static CsError ErrorOf(Exception fault) => Posix.Report(fault) switch
+    // Posix.RecordError is called for a CsException too, because it also records the message as the last error.
+    private static CsError ToCsError(Exception fault) => Posix.RecordError(fault) switch
     {
         _ when fault is CsException known => known.Error,
         Errno.EBADF => CsError.BadHandle,

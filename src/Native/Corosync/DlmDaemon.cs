@@ -11,13 +11,13 @@ namespace Ocf.Native;
 /// </summary>
 internal static class DlmDaemon
 {
-    private static readonly bool IsThisProcess = PacemakerGuard.Program == "dlm_controld";
+    private static readonly bool IsDlmControld = PacemakerGuard.ProgramName == "dlm_controld";
 
     /// <summary>The group of all daemons. Each lockspace has another one.</summary>
-    private static readonly string Group = GroupName.Of("dlm:controld\0"u8);
+    private static readonly string DaemonGroup = GroupName.Of("dlm:controld\0"u8);
 
     private static readonly ConcurrentDictionary<int, DlmPeer> Peers = [];
-    private static readonly ConcurrentDictionary<AskDlmRecovery, bool> Evictions = [];
+    private static readonly ConcurrentDictionary<AskDlmRecovery, bool> PendingEvictions = [];
 
     /// <summary>
     /// Refuses a <c>dlm_controld</c> that Ocf's agent did not start. Its settings would be unchecked, and it would hold
@@ -25,8 +25,8 @@ internal static class DlmDaemon
     /// </summary>
     public static void RequireAgent()
     {
-        if (IsThisProcess && Environment.GetEnvironmentVariable(DlmPeer.Variable) is null)
-            throw PacemakerGuard.Refuse(
+        if (IsDlmControld && Environment.GetEnvironmentVariable(DlmPeer.EnvironmentVariable) is null)
+            throw PacemakerGuard.LogRefusal(
                 $"ocf: dlm_controld must be started by Ocf; disable dlm.service, and add a clone of {KernelDlm.Agent}");
     }
 
@@ -36,10 +36,10 @@ internal static class DlmDaemon
     /// </summary>
     public static void OnJoined(CorosyncHandle handle, string group)
     {
-        if (!IsThisProcess || group != Group) return;
+        if (!IsDlmControld || group != DaemonGroup) return;
         while (handle.Ask<DlmRecoveryTold>(new AskDlmRecovery()) is { IsAllKnown: false } response)
         {
-            if (response.Refusal != "") throw PacemakerGuard.Refuse($"ocf: {response.Refusal}");
+            if (response.Refusal != "") throw PacemakerGuard.LogRefusal($"ocf: {response.Refusal}");
             Thread.Sleep(AskDlmRecovery.Interval);
         }
     }
@@ -48,18 +48,18 @@ internal static class DlmDaemon
     /// Publishes the peers' incarnations in the environment. Runs on the daemon's thread before the daemon sees the
     /// change, and therefore before it starts a helper.
     /// </summary>
-    public static void OnChange(string group, GroupMembers change, GroupMember? own)
+    public static void OnChange(string group, GroupMembers change, GroupMember? localMember)
     {
-        if (!IsThisProcess || group != Group) return;
+        if (!IsDlmControld || group != DaemonGroup) return;
         foreach (var gone in change.Gone) RecordPeer(gone.Member, wins: false);
         foreach (var member in change.Members)
         {
-            var hasLowerId = member.Call.Node.Index < own?.Call.Node.Index;
+            var hasLowerId = member.Call.Node.Index < localMember?.Call.Node.Index;
             RecordPeer(member, wins: hasLowerId);
         }
 
         // Exit on failure, because with the old value a helper would accept an earlier fencing.
-        var result = Libc.SetVariable(DlmPeer.Variable, DlmPeer.Format(Peers.Values), overwrite: 1);
+        var result = Libc.SetVariable(DlmPeer.EnvironmentVariable, DlmPeer.Format(Peers.Values), overwrite: 1);
         if (result != 0) Libc.Exit(1);
     }
 
@@ -69,10 +69,11 @@ internal static class DlmDaemon
     /// </summary>
     public static void Evict(CorosyncHandle handle, int id)
     {
-        if (!IsThisProcess) throw new CsException(CsError.NotSupported, "use 'ocf fence' or 'ocf node leave'");
+        if (!IsDlmControld) throw new CsException(CsError.NotSupported, "use 'ocf fence' or 'ocf node leave'");
         if (!Peers.TryGetValue(id, out var peer)) throw new CsException(CsError.NotExist, $"node {id} runs no DLM");
-        var request = new AskDlmRecovery(peer.Number, peer.Incarnation, Fence: peer.Incarnation);
-        if (Evictions.TryAdd(request, true)) _ = EvictAsync(new Cluster(handle.SocketPath), request, handle.Ended);
+        var request = new AskDlmRecovery(peer.NodeNumber, peer.Incarnation, Fence: peer.Incarnation);
+        if (PendingEvictions.TryAdd(request, true))
+            _ = EvictAsync(new Cluster(handle.SocketPath), request, handle.Ended);
     }
 
     private static void RecordPeer(GroupMember member, bool wins)
@@ -100,6 +101,6 @@ internal static class DlmDaemon
             await Task.Delay(AskDlmRecovery.Interval).ConfigureAwait(false);
         }
 
-        Evictions.TryRemove(request, out _);
+        PendingEvictions.TryRemove(request, out _);
     }
 }

@@ -12,7 +12,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
     /// <param name="start">Makes the first calls. If it throws, the connection is closed.</param>
     public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.Do(() =>
     {
-        Arguments.Require(handle);
+        Arguments.RequireNotNull(handle);
         DlmDaemon.RequireAgent();
         var created = create();
         try
@@ -35,28 +35,28 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
     public static CsError Dispatch(long handle, DispatchMode mode) =>
         Cs.Call(() => Handles.Get<T>(handle).Dispatch(mode));
 
-    public static CsError GetFd(long handle, int* fd) => Get(handle, fd, open => open.ShareFd());
+    public static CsError GetFd(long handle, int* fd) => Get(handle, fd, instance => instance.ShareFd());
 
-    public static CsError GetContext(long handle, nint* context) => Get(handle, context, open => open.Context);
+    public static CsError GetContext(long handle, nint* context) => Get(handle, context, instance => instance.Context);
 
-    public static CsError SetContext(long handle, nint context) => Do(handle, open => open.Context = context);
+    public static CsError SetContext(long handle, nint context) => Do(handle, instance => instance.Context = context);
 
     public static CsError Do(long handle, Action<T> call) => Cs.Do(() => call(Handles.Get<T>(handle)));
 
     /// <summary>Reads a value from the handle, and stores it through the client's pointer.</summary>
     public static CsError Get<TValue>(long handle, TValue* result, Func<T, TValue> read) where TValue : unmanaged =>
-        Do(handle, open =>
+        Do(handle, instance =>
         {
-            Arguments.Require(result);
-            *result = read(open);
+            Arguments.RequireNotNull(result);
+            *result = read(instance);
         });
 
     /// <summary>Sends the requests that keep the node from closing or evicting the connection.</summary>
     private static void KeepOpen(T handle)
     {
         var answers = 0;
-        var requests = LastingConnection.Requests();
-        foreach (var request in requests) handle.Begin(request, _ => answers++);
-        handle.Await(() => answers >= requests.Length);
+        var requests = ConnectionKeepAlive.CreateRequests();
+        foreach (var request in requests) handle.BeginCall(request, _ => answers++);
+        handle.WaitUntil(() => answers >= requests.Length);
     }
 }

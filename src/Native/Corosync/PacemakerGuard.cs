@@ -15,7 +15,7 @@ internal static partial class PacemakerGuard
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The name of the program that has loaded this library.</summary>
-    public static string Program { get; } = Path.GetFileName(Environment.ProcessPath) ?? "";
+    public static string ProgramName { get; } = Path.GetFileName(Environment.ProcessPath) ?? "";
 
     /// <summary>
     /// In a Pacemaker daemon, refuses the handle if there is a conflict now, and fails it if a later change creates
@@ -23,7 +23,7 @@ internal static partial class PacemakerGuard
     /// </summary>
     public static void Attach(CorosyncHandle handle)
     {
-        if (Program is not ("pacemakerd" or "pacemaker-controld" or "pacemaker-fenced")) return;
+        if (ProgramName is not ("pacemakerd" or "pacemaker-controld" or "pacemaker-fenced")) return;
         var cluster = new Cluster(handle.SocketPath);
         var revision = CheckAsync(cluster, handle.Ended).GetAwaiter().GetResult();
         _ = WatchAsync(cluster, handle, revision);
@@ -40,7 +40,7 @@ internal static partial class PacemakerGuard
         var resourceConflicts = status.Resources.Select(resource => $"manages '{resource.Id}'");
         var conflict = deviceConflicts.Concat(resourceConflicts).FirstOrDefault();
         if (conflict is null) return status.Details.Revision;
-        throw Refuse($"ocf: {Program} must not run here, because Ocf {conflict}; "
+        throw LogRefusal($"ocf: {ProgramName} must not run here, because Ocf {conflict}; "
             + "disable Pacemaker, or remove 'fencing' and 'resources' from the cluster file");
     }
 
@@ -48,7 +48,7 @@ internal static partial class PacemakerGuard
     /// Writes the reason to syslog and standard error, and returns the exception to throw. The daemon itself would log
     /// only an error number, and its systemd unit discards standard error.
     /// </summary>
-    public static CsException Refuse(string reason)
+    public static CsException LogRefusal(string reason)
     {
         Syslog(DaemonCritical, "%s", reason);
         Print(fd: 2, "%s\n", reason);

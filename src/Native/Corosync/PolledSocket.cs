@@ -13,13 +13,13 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed class PolledSocket : IDisposable
 {
-    private const int TimeoutMilliseconds = 30_000, MaxRead = 256 << 10;
+    private const int TimeoutMilliseconds = 30_000, MaxReadBytes = 256 << 10;
 
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly ArrayBufferWriter<byte> _outgoing = new();
 
     // The receive buffer. The bytes from _begin to _end are read but not yet decoded.
-    private byte[] _bytes = new byte[4096];
+    private byte[] _buffer = new byte[4096];
     private int _begin;
     private int _end;
 
@@ -64,9 +64,9 @@ internal sealed class PolledSocket : IDisposable
                 continue;
             }
 
-            if (error != SocketError.WouldBlock) throw Ended();
+            if (error != SocketError.WouldBlock) throw ConnectionEndedError();
             var isWritable = Poll(TimeoutMilliseconds, SelectMode.SelectWrite);
-            if (!isWritable) throw Ended();
+            if (!isWritable) throw ConnectionEndedError();
         }
     }
 
@@ -75,35 +75,35 @@ internal sealed class PolledSocket : IDisposable
     {
         MakeRoom();
         // A held byte is already in the buffer, and is peeked at again into the same position.
-        var known = IsHeld ? 1 : 0;
-        var room = _bytes.AsSpan(_end - known);
-        var count = _socket.Receive(room, SocketFlags.Peek, out var error);
+        var heldCount = IsHeld ? 1 : 0;
+        var freeSpace = _buffer.AsSpan(_end - heldCount);
+        var count = _socket.Receive(freeSpace, SocketFlags.Peek, out var error);
         if (error == SocketError.WouldBlock) return false;
-        if (count <= 0) throw Ended();
+        if (count <= 0) throw ConnectionEndedError();
         // The held byte hides the end of the stream from a read, but not from an empty write.
-        if (count == known) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
-        if (error is not (SocketError.Success or SocketError.WouldBlock)) throw Ended();
+        if (count == heldCount) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
+        if (error is not (SocketError.Success or SocketError.WouldBlock)) throw ConnectionEndedError();
         // Consume everything that was peeked at, except for the last byte.
-        var taken = 0;
-        while (taken < count - 1) taken += _socket.Receive(room[taken..(count - 1)]);
-        _end = _end + count - known;
+        var consumed = 0;
+        while (consumed < count - 1) consumed += _socket.Receive(freeSpace[consumed..(count - 1)]);
+        _end = _end + count - heldCount;
         IsHeld = true;
-        return count > known;
+        return count > heldCount;
     }
 
     /// <summary>Decodes the next answer from the buffer. Returns null if no complete one is there.</summary>
-    public ClientTold? Next()
+    public ClientTold? DecodeNext()
     {
-        var rest = _bytes.AsSpan(_begin.._end);
-        if (rest.Length < ClientFrames.HeaderLength) return null;
-        var contentLength = ClientFrames.LengthOf(rest, ClientFrames.MaxTold) ?? throw Ended();
-        var end = ClientFrames.HeaderLength + contentLength;
-        if (rest.Length < end) return null;
-        _begin += end;
-        var content = rest[ClientFrames.HeaderLength..end];
+        var buffered = _buffer.AsSpan(_begin.._end);
+        if (buffered.Length < ClientFrames.HeaderLength) return null;
+        var contentLength = ClientFrames.LengthOf(buffered, ClientFrames.MaxTold) ?? throw ConnectionEndedError();
+        var frameLength = ClientFrames.HeaderLength + contentLength;
+        if (buffered.Length < frameLength) return null;
+        _begin += frameLength;
+        var content = buffered[ClientFrames.HeaderLength..frameLength];
         return ClientFrames.TryDecode<ClientTold>(content, Composition.Codec, out var response)
             ? response
-            : throw Ended();
+            : throw ConnectionEndedError();
     }
 
     /// <summary>Consumes the held byte, so that the descriptor is readable only when new data arrives.</summary>
@@ -133,7 +133,7 @@ internal sealed class PolledSocket : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    private static NodeUnavailableException Ended() => new("the connection to the node has ended");
+    private static NodeUnavailableException ConnectionEndedError() => new("the connection to the node has ended");
 
     /// <summary>
     /// Compacts or grows the buffer. Its first byte stays free, because the held byte is read again before the new
@@ -141,10 +141,10 @@ internal sealed class PolledSocket : IDisposable
     /// </summary>
     private void MakeRoom()
     {
-        var mustGrow = _end == _bytes.Length && (_begin == 1 || _bytes.Length < MaxRead);
-        var target = mustGrow ? new byte[2 * _bytes.Length] : _bytes;
-        _bytes.AsSpan(_begin.._end).CopyTo(target.AsSpan(1));
-        _bytes = target;
+        var mustGrow = _end == _buffer.Length && (_begin == 1 || _buffer.Length < MaxReadBytes);
+        var target = mustGrow ? new byte[2 * _buffer.Length] : _buffer;
+        _buffer.AsSpan(_begin.._end).CopyTo(target.AsSpan(1));
+        _buffer = target;
         _end = 1 + _end - _begin;
         _begin = 1;
     }

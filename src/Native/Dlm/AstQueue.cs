@@ -17,7 +17,7 @@ internal sealed unsafe class AstQueue : IDisposable
     /// </summary>
     private const int TakeoverMilliseconds = 1000;
 
-    private static readonly ConcurrentDictionary<int, AstQueue> ByFd = [];
+    private static readonly ConcurrentDictionary<int, AstQueue> QueuesByFd = [];
 
     private readonly Mailbox _mailbox = new();
 
@@ -28,20 +28,21 @@ internal sealed unsafe class AstQueue : IDisposable
     private Thread? _thread;
     private Thread? _lastDispatcher;
     private long _takeoverAt;
-    private int _pending;
+    private int _pendingCount;
     private bool _isClosed;
 
     public AstQueue(object gate)
     {
         _gate = gate;
-        ByFd[Fd] = this;
+        QueuesByFd[Fd] = this;
     }
 
     public int Fd => _mailbox.Fd;
 
     /// <summary>Returns the queue that owns a descriptor. Throws <c>EBADF</c> if there is none.</summary>
-    public static AstQueue Of(int fd) =>
-        ByFd.GetValueOrDefault(fd) ?? throw new ErrnoException(Errno.EBADF, $"{fd} is no descriptor of a lockspace");
+    public static AstQueue GetByFd(int fd) =>
+        QueuesByFd.GetValueOrDefault(fd)
+            ?? throw new ErrnoException(Errno.EBADF, $"{fd} is no descriptor of a lockspace");
 
     /// <summary>Queues an AST. The caller must hold the monitor.</summary>
     /// <param name="prepare">
@@ -49,14 +50,14 @@ internal sealed unsafe class AstQueue : IDisposable
     /// </param>
     public void Post(Func<(nint Routine, nint Argument)> prepare)
     {
-        if (_pending == 0) PostponeTakeover();
-        _pending++;
+        if (_pendingCount == 0) PostponeTakeover();
+        _pendingCount++;
         _mailbox.Post(() =>
         {
             (nint Routine, nint Argument) ast;
             lock (_gate)
             {
-                _pending--;
+                _pendingCount--;
                 PostponeTakeover();
                 ast = _isClosed ? default : prepare();
                 Monitor.PulseAll(_gate);
@@ -99,7 +100,7 @@ internal sealed unsafe class AstQueue : IDisposable
             {
                 while (!_isClosed && !isDone())
                 {
-                    var delay = ClaimTurn();
+                    var delay = GetDispatchDelay();
                     if (delay == 0) break;
                     Monitor.Wait(_gate, delay);
                 }
@@ -109,7 +110,7 @@ internal sealed unsafe class AstQueue : IDisposable
 
             try
             {
-                _mailbox.Dispatch(milliseconds: 0, atMost: 1);
+                _mailbox.Dispatch(milliseconds: 0, maxCallbacks: 1);
             }
             catch (ErrnoException)
             {
@@ -124,7 +125,7 @@ internal sealed unsafe class AstQueue : IDisposable
         lock (_gate)
         {
             _isClosed = true;
-            ByFd.TryRemove(new(Fd, this));
+            QueuesByFd.TryRemove(new(Fd, this));
             _mailbox.Dispose();
             Monitor.PulseAll(_gate);
         }
@@ -138,12 +139,12 @@ internal sealed unsafe class AstQueue : IDisposable
     /// Decides whether this thread may run the next AST. Returns zero if it may, and otherwise the milliseconds to
     /// wait before asking again.
     /// </summary>
-    private int ClaimTurn()
+    private int GetDispatchDelay()
     {
-        if (_pending == 0) return Timeout.Infinite;
-        var self = Thread.CurrentThread;
-        var dispatcher = _thread ?? _lastDispatcher ?? self;
-        if (_mailbox.IsInCallback || dispatcher == self) return 0;
+        if (_pendingCount == 0) return Timeout.Infinite;
+        var currentThread = Thread.CurrentThread;
+        var dispatcher = _thread ?? _lastDispatcher ?? currentThread;
+        if (_mailbox.IsInCallback || dispatcher == currentThread) return 0;
         if (_thread is not null) return Timeout.Infinite;
 
         // Another thread of the client has been dispatching. Take over if it leaves the AST waiting for too long.

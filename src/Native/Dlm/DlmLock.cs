@@ -9,30 +9,30 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed unsafe class DlmLock
 {
-    private readonly DlmLockspace _space;
+    private readonly DlmLockspace _lockspace;
     private readonly AsyncLock _lock;
     private readonly uint _id;
 
     // The last lock or convert request, which set the AST and BAST routines.
-    private DlmRequest _last;
-    private Completion? _pending;
+    private DlmRequest _lastRequest;
+    private DlmCompletion? _pendingCompletion;
     private bool _isUnlocking;
 
-    public DlmLock(DlmLockspace space, uint id, string name, DlmRequest first)
+    public DlmLock(DlmLockspace lockspace, uint id, string name, DlmRequest firstRequest)
     {
-        _space = space;
+        _lockspace = lockspace;
         _id = id;
-        _last = first;
-        _lock = new AsyncLock(space.Client, name, first.Owner, PostBast);
+        _lastRequest = firstRequest;
+        _lock = new AsyncLock(lockspace.Client, name, firstRequest.Owner, PostBast);
     }
 
     /// <summary>Requests the lock, or its conversion.</summary>
-    public Completion Request(DlmRequest request)
+    public DlmCompletion Request(DlmRequest request)
     {
-        var mayWrite = _lock.MayWrite(request.Mode);
+        var mayWrite = _lock.MayWriteValue(request.Mode);
         var isDownConversion = request.Mode < _lock.Grant?.Mode;
         var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
-        var completion = new Completion(request, readsValue)
+        var completion = new DlmCompletion(request, readsValue)
         {
             Ast = request.IsSynchronous ? 0 : request.Ast,
             Argument = request.Argument,
@@ -40,41 +40,41 @@ internal sealed unsafe class DlmLock
         var operation = request.ToOperation(mayWrite, fault =>
         {
             // A forced unlock reuses this completion, and posts the AST itself.
-            if (!_isUnlocking) PostAst(completion, fault, success: 0);
+            if (!_isUnlocking) PostAst(completion, fault, successStatus: 0);
         });
         if (request.Has(DlmFlags.Convert)) Convert(request, operation);
         else _lock.Acquire(operation);
-        _last = request;
+        _lastRequest = request;
         request.Block->LockId = _id;
         request.Block->Status = StatusBlock.InProgress;
-        _pending = completion;
+        _pendingCompletion = completion;
         return completion;
     }
 
     /// <summary>Unlocks the lock or cancels its pending request. Returns null if there is nothing to cancel.</summary>
-    public Completion? Unlock(DlmRequest request)
+    public DlmCompletion? Unlock(DlmRequest request)
     {
         // After the lockspace has failed, the unlock throws, but it still counts as giving up the lock.
-        if (_space.Client.Failure is not null && !request.Has(DlmFlags.Cancel)) _space.Forget(_id);
-        _space.Client.ThrowIfFailed();
+        if (_lockspace.Client.Failure is not null && !request.Has(DlmFlags.Cancel)) _lockspace.RemoveLock(_id);
+        _lockspace.Client.ThrowIfFailed();
         if (_isUnlocking) throw new ErrnoException(Errno.EINPROGRESS, "the lock is being unlocked");
         if (_lock.IsEnding) throw new ErrnoException(Errno.ENOENT, "the lock was not granted");
         if (request.Has(DlmFlags.Cancel))
         {
-            _pending?.Join(request);
+            _pendingCompletion?.AddOverlappingRequest(request);
             Cancel(Errno.ECANCELED);
-            return _pending;
+            return _pendingCompletion;
         }
 
         if (_lock.IsPending && !request.Has(DlmFlags.ForceUnlock))
             throw new ErrnoException(Errno.EBUSY, "the lock waits; cancel its request, or force the unlock");
-        var completion = _pending ?? new Completion(request, readsValue: false)
+        var completion = _pendingCompletion ?? new DlmCompletion(request, readsValue: false)
         {
-            Ast = request.IsSynchronous ? 0 : _last.Ast,
-            Argument = _last.Argument,
+            Ast = request.IsSynchronous ? 0 : _lastRequest.Ast,
+            Argument = _lastRequest.Argument,
         };
         Release(request, completion);
-        completion.Join(request);
+        completion.AddOverlappingRequest(request);
         request.Block->Status = StatusBlock.InProgress;
         return completion;
     }
@@ -82,34 +82,36 @@ internal sealed unsafe class DlmLock
     public void Cancel(Errno reason) => _lock.Cancel(reason);
 
     /// <summary>Queues a BAST, which runs only if the lock is then still held and still blocks that mode.</summary>
-    public void PostBast(LockMode wanted)
+    public void PostBast(LockMode requestedMode)
     {
-        if (_last.Bast == 0) return;
-        _space.Asts.Post(() =>
-            _lock.Blocks(wanted) && _space.Guard.IsHeld(_id) ? (_last.Bast, _last.Argument) : default);
+        if (_lastRequest.Bast == 0) return;
+        _lockspace.Asts.Post(() =>
+            _lock.Blocks(requestedMode) && _lockspace.Guard.IsHeld(_id)
+                ? (_lastRequest.Bast, _lastRequest.Argument)
+                : default);
     }
 
     private void Convert(DlmRequest request, LockOperation operation)
     {
         // After the lockspace has failed, the conversion throws, but one to NL still counts as giving up the lock.
-        if (_space.Client.Failure is not null && request.Mode == LockMode.Null)
-            _space.Guard.SetHeld(_id, isHeld: false);
-        if (request.Has(DlmFlags.QueueConversion) && _lock.Covers(request.Mode))
+        if (_lockspace.Client.Failure is not null && request.Mode == LockMode.Null)
+            _lockspace.Guard.SetHeld(_id, isHeld: false);
+        if (request.Has(DlmFlags.QueueConversion) && _lock.IsAtLeastAsStrongAs(request.Mode))
             throw new ErrnoException(Errno.EINVAL, "QUECVT is for a conversion to a stronger mode");
         if (request.Owner != "" && request.Owner != _lock.Owner)
             throw new ErrnoException(Errno.ENOTSUP, "a conversion cannot change the xid");
         _lock.Convert(operation);
-        if (request.Mode == LockMode.Null) _space.Guard.SetHeld(_id, isHeld: false);
+        if (request.Mode == LockMode.Null) _lockspace.Guard.SetHeld(_id, isHeld: false);
     }
 
-    private void Release(DlmRequest request, Completion completion)
+    private void Release(DlmRequest request, DlmCompletion completion)
     {
         try
         {
             _isUnlocking = true;
             _lock.Release(request.ToOperation(
-                _lock.MayWrite(LockMode.Null), fault => PostAst(completion, fault, StatusBlock.Unlocked)));
-            _space.Guard.SetHeld(_id, isHeld: false);
+                _lock.MayWriteValue(LockMode.Null), fault => PostAst(completion, fault, StatusBlock.Unlocked)));
+            _lockspace.Guard.SetHeld(_id, isHeld: false);
         }
         finally
         {
@@ -118,22 +120,23 @@ internal sealed unsafe class DlmLock
     }
 
     /// <summary>
-    /// Queues the completion AST. The status is <paramref name="success"/> if there is no error, and else the errno.
+    /// Queues the completion AST. The status is <paramref name="successStatus"/> if there is no error, and else the
+    /// errno.
     /// </summary>
-    private void PostAst(Completion completion, ErrnoException? fault, int success)
+    private void PostAst(DlmCompletion completion, ErrnoException? fault, int successStatus)
     {
-        _pending = null;
+        _pendingCompletion = null;
         var grant = _lock.Grant;
-        _space.Asts.Post(() =>
+        _lockspace.Asts.Post(() =>
         {
             // Do not report a grant if the lockspace has failed while this AST was queued, because the lock is lost.
             var error = fault;
-            if (error is null && grant is not null) error = _space.Client.Failure;
+            if (error is null && grant is not null) error = _lockspace.Client.Failure;
             var errno = error?.Errno;
-            if (grant is null) _space.Forget(_id);
-            else if (_space.Client.Failure is null) _space.Guard.SetHeld(_id, grant.Mode > LockMode.Null);
-            var status = errno == Errno.ECANCELED ? StatusBlock.Cancelled : (int?)errno ?? success;
-            completion.Write(_id, status, grant);
+            if (grant is null) _lockspace.RemoveLock(_id);
+            else if (_lockspace.Client.Failure is null) _lockspace.Guard.SetHeld(_id, grant.Mode > LockMode.Null);
+            var status = errno == Errno.ECANCELED ? StatusBlock.Cancelled : (int?)errno ?? successStatus;
+            completion.WriteResult(_id, status, grant);
             return (completion.Ast, completion.Argument);
         });
     }

@@ -12,31 +12,31 @@ internal static unsafe class DlmLockExports
     [UnmanagedCallersOnly(EntryPoint = "dlm_lock")]
     public static int LockDefault(
         LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast, nint argument,
-        nint bast) => Posix.Do(() => Lockspaces.Default.Lock(
+        nint bast) => Posix.Run(() => Lockspaces.Default.Lock(
         new(mode, block, flags) { Ast = ast, Argument = argument, Bast = bast }, name, length));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_lock_wait")]
     public static int LockDefaultWait(
         LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint argument, nint bast) =>
-        Posix.Do(() => Lockspaces.Default.Lock(
+        Posix.Run(() => Lockspaces.Default.Lock(
             new(mode, block, flags | DlmFlags.Wait) { Argument = argument, Bast = bast }, name, length));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lock")]
     public static int Lock(
         nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast,
-        nint argument, nint bast) => Posix.Do(() => Lockspaces.Of(handle).Lock(
+        nint argument, nint bast) => Posix.Run(() => Lockspaces.GetByHandle(handle).Lock(
         new(mode, block, flags) { Ast = ast, Argument = argument, Bast = bast }, name, length));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lock_wait")]
     public static int LockWait(
         nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint argument,
-        nint bast) => Posix.Do(() => Lockspaces.Of(handle).Lock(
+        nint bast) => Posix.Run(() => Lockspaces.GetByHandle(handle).Lock(
         new(mode, block, flags | DlmFlags.Wait) { Argument = argument, Bast = bast }, name, length));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lockx")]
     public static int LockExtended(
         nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast,
-        nint argument, nint bast, ulong* xid, ulong* timeout) => Posix.Do(() =>
+        nint argument, nint bast, ulong* xid, ulong* timeout) => Posix.Run(() =>
     {
         var request = new DlmRequest(mode, block, flags)
         {
@@ -44,38 +44,39 @@ internal static unsafe class DlmLockExports
             Argument = argument,
             Bast = bast,
             Owner = xid is null || *xid == 0 ? "" : $"xid {*xid}",
-            Centiseconds = timeout is null ? null : *timeout,
+            TimeoutCentiseconds = timeout is null ? null : *timeout,
         };
-        Lockspaces.Of(handle).Lock(request, name, length);
+        Lockspaces.GetByHandle(handle).Lock(request, name, length);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_unlock")]
     public static int UnlockDefault(uint id, DlmFlags flags, StatusBlock* block, nint argument) =>
-        Posix.Do(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
+        Posix.Run(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_unlock_wait")]
     public static int UnlockDefaultWait(uint id, DlmFlags flags, StatusBlock* block) =>
-        Posix.Do(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
+        Posix.Run(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_unlock")]
     public static int Unlock(nint handle, uint id, DlmFlags flags, StatusBlock* block, nint argument) =>
-        Posix.Do(() => Lockspaces.Of(handle).Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
+        Posix.Run(
+            () => Lockspaces.GetByHandle(handle).Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_unlock_wait")]
     public static int UnlockWait(nint handle, uint id, DlmFlags flags, StatusBlock* block) =>
-        Posix.Do(() => Lockspaces.Of(handle).Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
+        Posix.Run(() => Lockspaces.GetByHandle(handle).Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_deadlock_cancel")]
-    public static int CancelDeadlock(nint handle, uint id, DlmFlags flags) => Posix.Do(() =>
+    public static int CancelDeadlock(nint handle, uint id, DlmFlags flags) => Posix.Run(() =>
     {
         if ((flags & ~DlmFlags.Cancel) != 0) throw new ArgumentException("the only flag of this call is CANCEL");
-        Lockspaces.Of(handle).CancelDeadlock(id);
+        Lockspaces.GetByHandle(handle).CancelDeadlock(id);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "lock_resource")]
-    public static int LockResource(byte* name, LockMode mode, DlmFlags flags, uint* id) => Posix.Do(() =>
+    public static int LockResource(byte* name, LockMode mode, DlmFlags flags, uint* id) => Posix.Run(() =>
     {
-        Arguments.Require(id);
+        Arguments.RequireNotNull(id);
         var block = new StatusBlock { LockId = *id };
         var length = (uint)MemoryMarshal.CreateReadOnlySpanFromNullTerminated(name).Length;
         Lockspaces.Default.Lock(new(mode, &block, flags | DlmFlags.Wait), name, length);
@@ -83,7 +84,7 @@ internal static unsafe class DlmLockExports
     });
 
     [UnmanagedCallersOnly(EntryPoint = "unlock_resource")]
-    public static int UnlockResource(uint id) => Posix.Do(() =>
+    public static int UnlockResource(uint id) => Posix.Run(() =>
     {
         var block = default(StatusBlock);
         Lockspaces.Default.Unlock(id, new(LockMode.Null, &block, DlmFlags.Wait));

@@ -9,7 +9,7 @@ namespace Ocf.Native;
 internal sealed unsafe class DlmLockspace : IDisposable
 {
     private readonly Dictionary<uint, DlmLock> _locks = [];
-    private readonly NodeLockspace _node;
+    private readonly NodeLockspace _nodeLockspace;
 
     // Start at a random id, so that a stale lock id from a closed handle does not match a lock of a new one.
     private uint _lastId = (uint)Random.Shared.Next();
@@ -19,17 +19,17 @@ internal sealed unsafe class DlmLockspace : IDisposable
     /// <param name="open">Opens or creates the lockspace on the node.</param>
     public DlmLockspace(string name, Func<NodeLockspace, Task> open)
     {
-        var grace = LossGuard.ReadGrace();
+        var grace = LostLockGuard.ReadGracePeriod();
         var cluster = new Cluster(NodeSocket.Find());
         Client = new LockspaceClient(cluster.ConnectAsync(default).GetAwaiter().GetResult(), name);
-        Guard = new LossGuard(Client, grace);
-        _node = new NodeLockspace(cluster, Client);
+        Guard = new LostLockGuard(Client, grace);
+        _nodeLockspace = new NodeLockspace(cluster, Client);
         try
         {
             Asts = new AstQueue(Client.Gate);
             Client.Failed += OnFailed;
-            Await(() => Guard.WatchLeaveAsync(cluster));
-            Await(() => open(_node));
+            WaitFor(() => Guard.WatchLeaveAsync(cluster));
+            WaitFor(() => open(_nodeLockspace));
         }
         catch
         {
@@ -44,35 +44,35 @@ internal sealed unsafe class DlmLockspace : IDisposable
 
     public AstQueue Asts { get; }
 
-    public LossGuard Guard { get; }
+    public LostLockGuard Guard { get; }
 
     /// <summary>Requests a new lock or a conversion, and waits for the result if the request is synchronous.</summary>
     public void Lock(DlmRequest request, void* name, uint length)
     {
         request.CheckLock();
-        Completion completion;
+        DlmCompletion completion;
         lock (Client.Gate)
         {
             if (request.Has(DlmFlags.Convert))
             {
-                completion = Find(request.Block->LockId).Request(request);
+                completion = GetLock(request.Block->LockId).Request(request);
             }
             else
             {
-                var nameBytes = Arguments.Bytes(name, Math.Min(length, int.MaxValue));
-                completion = Add(LockName.Of(nameBytes), request);
+                var nameBytes = Arguments.ReadBytes(name, Math.Min(length, int.MaxValue));
+                completion = RequestNewLock(LockName.Of(nameBytes), request);
             }
         }
 
-        if (request.IsSynchronous) Await(completion, success: 0);
+        if (request.IsSynchronous) WaitFor(completion, successStatus: 0);
     }
 
     public void Unlock(uint id, DlmRequest request)
     {
         request.CheckUnlock();
-        Completion? completion;
-        lock (Client.Gate) completion = Find(id).Unlock(request);
-        if (request.IsSynchronous && completion is not null) Await(completion, StatusBlock.Unlocked);
+        DlmCompletion? completion;
+        lock (Client.Gate) completion = GetLock(id).Unlock(request);
+        if (request.IsSynchronous && completion is not null) WaitFor(completion, StatusBlock.Unlocked);
     }
 
     public void CancelDeadlock(uint id)
@@ -80,23 +80,23 @@ internal sealed unsafe class DlmLockspace : IDisposable
         lock (Client.Gate)
         {
             Client.ThrowIfFailed();
-            Find(id).Cancel(Errno.EDEADLK);
+            GetLock(id).Cancel(Errno.EDEADLK);
         }
     }
 
     /// <summary>Releases the orphan locks of a node or of one of its processes.</summary>
-    public void Purge(int nodeId, int processId) => Await(() => _node.PurgeAsync(nodeId, processId));
+    public void Purge(int nodeId, int processId) => WaitFor(() => _nodeLockspace.PurgeAsync(nodeId, processId));
 
-    public void Forget(uint id)
+    public void RemoveLock(uint id)
     {
         _locks.Remove(id);
         Guard.SetHeld(id, isHeld: false);
     }
 
     /// <summary>Throws <c>EBUSY</c> if the lockspace has locks on this node.</summary>
-    public void CheckUnused()
+    public void ThrowIfInUse()
     {
-        if (Client.Failure is null) Await(_node.CheckUnusedAsync);
+        if (Client.Failure is null) WaitFor(_nodeLockspace.ThrowIfInUseAsync);
     }
 
     /// <summary>
@@ -109,7 +109,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
             Asts.Dispose();
             Guard.Dispose();
             Client.AbandonLocks();
-            if (Client.Failure is null) Await(_node.ReleaseAsync);
+            if (Client.Failure is null) WaitFor(_nodeLockspace.ReleaseAsync);
         }
     }
 
@@ -120,7 +120,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
         Client.Dispose();
     }
 
-    private Completion Add(string name, DlmRequest request)
+    private DlmCompletion RequestNewLock(string name, DlmRequest request)
     {
         // Find the next unused id. Ids run from 1 to int.MaxValue, and then wrap around.
         do _lastId = _lastId % int.MaxValue + 1;
@@ -131,21 +131,21 @@ internal sealed unsafe class DlmLockspace : IDisposable
         return completion;
     }
 
-    private DlmLock Find(uint id)
+    private DlmLock GetLock(uint id)
     {
         if (_locks.GetValueOrDefault(id) is { } found) return found;
         throw Client.Failure ?? new ErrnoException(id == 0 ? Errno.EINVAL : Errno.ENOENT, $"there is no lock {id}");
     }
 
-    private void Await(Completion completion, int success)
+    private void WaitFor(DlmCompletion completion, int successStatus)
     {
         Asts.RunUntil(() => completion.Status is not null);
         // The status is still null if the handle was closed during the wait.
         var status = completion.Status ?? (int)Errno.EBADF;
-        if (status != 0 && status != success) throw new ErrnoException((Errno)status, "the request has failed");
+        if (status != 0 && status != successStatus) throw new ErrnoException((Errno)status, "the request has failed");
     }
 
-    private void Await(Func<Task> call)
+    private void WaitFor(Func<Task> call)
     {
         Client.ThrowIfFailed();
         var task = call();
@@ -161,7 +161,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
     private void OnFailed(ErrnoException failure)
     {
         Guard.OnFailed(failure);
-        foreach (var each in _locks.Values) each.PostBast(LockMode.Exclusive);
+        foreach (var dlmLock in _locks.Values) dlmLock.PostBast(LockMode.Exclusive);
         Asts.Fail(failure);
     }
 }

@@ -10,60 +10,62 @@ internal static unsafe class DlmLockspaceExports
 
     // The read and write permission bits for the group and for others. A mode without any restricts the lockspace to
     // administrators.
-    private const uint GroupAndOthers = 0b000_110_110;
+    private const uint GroupAndOthersPermissions = 0b000_110_110;
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_create_lockspace")]
-    public static nint Create(byte* name, uint mode) => Add(name, node => CreateAsync(node, mode, flags: 0));
+    public static nint Create(byte* name, uint mode) => OpenHandle(name, node => CreateAsync(node, mode, flags: 0));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_new_lockspace")]
-    public static nint New(byte* name, uint mode, uint flags) => Add(name, node => CreateAsync(node, mode, flags));
+    public static nint New(byte* name, uint mode, uint flags) =>
+        OpenHandle(name, node => CreateAsync(node, mode, flags));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_open_lockspace")]
-    public static nint Open(byte* name) => Add(name, node => node.OpenAsync());
+    public static nint Open(byte* name) => OpenHandle(name, node => node.OpenAsync());
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_close_lockspace")]
-    public static int Close(nint handle) => Posix.Do(() => Lockspaces.Close(handle));
+    public static int Close(nint handle) => Posix.Run(() => Lockspaces.Close(handle));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_release_lockspace")]
-    public static int Release(byte* name, nint handle, int force) => Posix.Do(() =>
+    public static int Release(byte* name, nint handle, int force) => Posix.Run(() =>
     {
-        var space = Lockspaces.Of(handle);
-        if (Name(name) != space.Client.Name) throw new ArgumentException("the handle is of another lockspace");
-        if (force == 0) space.CheckUnused();
+        var space = Lockspaces.GetByHandle(handle);
+        if (ReadLockspaceName(name) != space.Client.Name)
+            throw new ArgumentException("the handle is of another lockspace");
+        if (force == 0) space.ThrowIfInUse();
         Handles.Remove<DlmLockspace>(handle).Release();
     });
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_purge")]
     public static int Purge(nint handle, int nodeId, int processId) =>
-        Posix.Do(() => Lockspaces.Of(handle).Purge(nodeId, processId));
+        Posix.Run(() => Lockspaces.GetByHandle(handle).Purge(nodeId, processId));
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_get_fd")]
     public static int GetDefaultFd() => Posix.Call(() => Lockspaces.Default.Asts.Fd);
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_get_fd")]
-    public static int GetFd(nint handle) => Posix.Call(() => Lockspaces.Of(handle).Asts.Fd);
+    public static int GetFd(nint handle) => Posix.Call(() => Lockspaces.GetByHandle(handle).Asts.Fd);
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_dispatch")]
-    public static int Dispatch(int fd) => Posix.Do(() => AstQueue.Of(fd).Dispatch());
+    public static int Dispatch(int fd) => Posix.Run(() => AstQueue.GetByFd(fd).Dispatch());
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_pthread_init")]
-    public static int StartDefaultThread() => Posix.Do(() => Lockspaces.Default.Asts.StartThread());
+    public static int StartDefaultThread() => Posix.Run(() => Lockspaces.Default.Asts.StartThread());
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_ls_pthread_init")]
-    public static int StartThread(nint handle) => Posix.Do(() => Lockspaces.Of(handle).Asts.StartThread());
+    public static int StartThread(nint handle) => Posix.Run(() => Lockspaces.GetByHandle(handle).Asts.StartThread());
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_pthread_cleanup")]
-    public static int CloseDefault() => Posix.Do(Lockspaces.CloseDefault);
+    public static int CloseDefault() => Posix.Run(Lockspaces.CloseDefault);
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_library_version")]
     public static void LibraryVersion(uint* major, uint* minor, uint* patch) =>
-        Posix.Do(() => WriteVersion(major, minor, patch));
+        Posix.Run(() => WriteVersion(major, minor, patch));
 
     /// <summary>
     /// Fails if the node cannot be reached, because clients call this to learn whether a lock manager is running.
     /// </summary>
     [UnmanagedCallersOnly(EntryPoint = "dlm_kernel_version")]
-    public static int KernelVersion(uint* major, uint* minor, uint* patch) => Posix.Do(() =>
+    public static int KernelVersion(uint* major, uint* minor, uint* patch) => Posix.Run(() =>
     {
         Client.Connection.OpenAsync(Client.NodeSocket.Find(), cancellation: default).GetAwaiter().GetResult().Dispose();
         WriteVersion(major, minor, patch);
@@ -72,28 +74,28 @@ internal static unsafe class DlmLockspaceExports
     /// <summary>Writes the version of the interface in <c>linux/dlm_device.h</c>.</summary>
     private static void WriteVersion(uint* major, uint* minor, uint* patch)
     {
-        Arguments.Require(major);
-        Arguments.Require(minor);
-        Arguments.Require(patch);
+        Arguments.RequireNotNull(major);
+        Arguments.RequireNotNull(minor);
+        Arguments.RequireNotNull(patch);
         *major = 6;
         *minor = 0;
         *patch = 2;
     }
 
     /// <summary>Opens a lockspace and returns its new handle. On failure, sets errno and returns NULL.</summary>
-    private static nint Add(byte* name, Func<NodeLockspace, Task> open) =>
-        Math.Max(0, Posix.Call(() => Handles.Add(new DlmLockspace(Name(name), open))));
+    private static nint OpenHandle(byte* name, Func<NodeLockspace, Task> open) =>
+        Math.Max(0, Posix.Call(() => Handles.Add(new DlmLockspace(ReadLockspaceName(name), open))));
 
     private static Task CreateAsync(NodeLockspace node, uint mode, uint flags) => (flags & ~Exclusive) switch
     {
-        0 => node.CreateAsync(isRestricted: (mode & GroupAndOthers) == 0, isExclusive: flags != 0),
+        0 => node.CreateAsync(isRestricted: (mode & GroupAndOthersPermissions) == 0, isExclusive: flags != 0),
         TimeWarnings or FileSystem or (TimeWarnings | FileSystem) =>
             throw new ErrnoException(Errno.ENOTSUP, "DLM_LSFL_TIMEWARN and DLM_LSFL_FS need the kernel's DLM"),
         _ => throw new ErrnoException(Errno.EINVAL, $"unknown flags: {flags}"),
     };
 
     /// <summary>Reads the name of a lockspace. Returns an empty string for the default lockspace.</summary>
-    private static string Name(byte* name) => Arguments.Text(name) switch
+    private static string ReadLockspaceName(byte* name) => Arguments.ReadText(name) switch
     {
         "" => throw new ErrnoException(Errno.EINVAL, "the name of a lockspace must not be empty"),
         "default" => "",

@@ -14,7 +14,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     private const ulong MaxCentiseconds = 49 * TimeSpan.SecondsPerDay * 100;
 
     /// <summary>Pairs each libdlm flag with the equivalent flag of Ocf's lock manager.</summary>
-    private static readonly (DlmFlags Given, LockFlags Meant)[] Translations =
+    private static readonly (DlmFlags Given, LockFlags Meant)[] FlagTranslations =
     [
         (QueueConversion, LockFlags.QueueConversion), (InvalidateValue, LockFlags.InvalidateValue),
         (ConversionDeadlock, LockFlags.DemoteOnDeadlock), (Persistent, LockFlags.Persistent),
@@ -25,7 +25,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     ];
 
     /// <summary>All the flags that a lock or convert request may have.</summary>
-    private static readonly DlmFlags LockingFlags = Translations.Aggregate(
+    private static readonly DlmFlags LockingFlags = FlagTranslations.Aggregate(
         NoQueue | DlmFlags.Convert | ValueBlock | DlmFlags.Timeout | Wait, (all, each) => all | each.Given);
 
     public LockMode Mode => mode;
@@ -43,7 +43,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// <summary>The transaction that owns the lock, for deadlock detection; empty for none.</summary>
     public string Owner { get; init; } = "";
 
-    public ulong? Centiseconds { get; init; }
+    public ulong? TimeoutCentiseconds { get; init; }
 
     /// <summary>
     /// Whether the call returns the result instead of running an AST. Adopting an orphan is always synchronous.
@@ -51,7 +51,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     public bool IsSynchronous => Has(Wait | Orphan);
 
     /// <summary>Whether at least one of these flags is set.</summary>
-    public bool Has(DlmFlags any) => (flags & any) != 0;
+    public bool Has(DlmFlags candidates) => (flags & candidates) != 0;
 
     /// <summary>
     /// Validates a lock request. The node checks most of this too, but an invalid call must fail at once, without an
@@ -59,33 +59,33 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// </summary>
     public void CheckLock()
     {
-        Check(LockingFlags);
-        Refuse(!Enum.IsDefined(mode), "the mode is unknown");
-        Refuse(Ast == 0 && !IsSynchronous, "an asynchronous call needs an AST");
-        Refuse(Has(DlmFlags.Convert) && Has(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");
-        Refuse(
+        CheckBlockAndFlags(LockingFlags);
+        RejectIf(!Enum.IsDefined(mode), "the mode is unknown");
+        RejectIf(Ast == 0 && !IsSynchronous, "an asynchronous call needs an AST");
+        RejectIf(Has(DlmFlags.Convert) && Has(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");
+        RejectIf(
             !Has(DlmFlags.Convert) && Has(QueueConversion | ConversionDeadlock | InvalidateValue),
             "QUECVT, CONVDEADLK and IVVALBLK need CONVERT");
-        Refuse(Has(NoQueue) && Has(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
-        Refuse(Has(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
-        Refuse(Has(AlternativePr) && Has(AlternativeCw), "ALTPR excludes ALTCW");
-        Refuse(
-            Has(DlmFlags.Timeout) && Centiseconds is null or > MaxCentiseconds,
+        RejectIf(Has(NoQueue) && Has(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
+        RejectIf(Has(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
+        RejectIf(Has(AlternativePr) && Has(AlternativeCw), "ALTPR excludes ALTCW");
+        RejectIf(
+            Has(DlmFlags.Timeout) && TimeoutCentiseconds is null or > MaxCentiseconds,
             "TIMEOUT needs dlm_ls_lockx with a timeout of at most 49 days");
     }
 
     public void CheckUnlock()
     {
         var operationFlags = Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock;
-        Check(Wait | ValueBlock | operationFlags);
+        CheckBlockAndFlags(Wait | ValueBlock | operationFlags);
     }
 
     public LockOperation ToOperation(bool mayWrite, Action<ErrnoException?> completed) => new(completed)
     {
         Mode = mode,
-        Flags = Translations.Aggregate(LockFlags.None, (all, each) => Has(each.Given) ? all | each.Meant : all),
+        Flags = FlagTranslations.Aggregate(LockFlags.None, (all, each) => Has(each.Given) ? all | each.Meant : all),
         Value = mayWrite && Has(ValueBlock) ? new Payload(block->Value.ToArray()) : null,
-        Wait = GetWaitLimit(),
+        MaxWait = GetWaitLimit(),
     };
 
     private TimeSpan GetWaitLimit()
@@ -94,19 +94,19 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         if (!Has(DlmFlags.Timeout)) return System.Threading.Timeout.InfiniteTimeSpan;
 
         // Wait at least a millisecond, because zero would mean that the request must not be queued.
-        var milliseconds = 10 * (long)(Centiseconds ?? 0);
+        var milliseconds = 10 * (long)(TimeoutCentiseconds ?? 0);
         return TimeSpan.FromMilliseconds(Math.Max(1, milliseconds));
     }
 
-    private void Check(DlmFlags allowed)
+    private void CheckBlockAndFlags(DlmFlags allowed)
     {
-        Arguments.Require(block, "lksb");
-        Refuse(Has(~allowed), "a flag does not apply to this call");
-        Refuse(Has(ValueBlock) && block->Value.IsEmpty, "VALBLK needs sb_lvbptr");
+        Arguments.RequireNotNull(block, "lksb");
+        RejectIf(Has(~allowed), "a flag does not apply to this call");
+        RejectIf(Has(ValueBlock) && block->Value.IsEmpty, "VALBLK needs sb_lvbptr");
     }
 
-    private static void Refuse(bool isWrong, string why)
+    private static void RejectIf(bool isInvalid, string message)
     {
-        if (isWrong) throw new ErrnoException(Errno.EINVAL, why);
+        if (isInvalid) throw new ErrnoException(Errno.EINVAL, message);
     }
 }

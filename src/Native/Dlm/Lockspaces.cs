@@ -16,7 +16,7 @@ internal static class Lockspaces
     }
 
     /// <summary>Returns the lockspace of a handle. Throws <c>EINVAL</c> if the handle is unknown.</summary>
-    public static DlmLockspace Of(nint handle)
+    public static DlmLockspace GetByHandle(nint handle)
     {
         try
         {
@@ -30,7 +30,7 @@ internal static class Lockspaces
 
     public static void Close(nint handle)
     {
-        var space = Of(handle);
+        var space = GetByHandle(handle);
         if (Handles.TryRemove((int)handle)) space.Dispose();
     }
 

@@ -12,7 +12,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 {
     private const string AnchorProgram = "libdlm";
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public async Task OpenAsync()
     {
@@ -31,14 +31,14 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
             throw new ErrnoException(Errno.EPERM, fault.Message);
         }
 
-        var isNew = client.Name != "" && await TryAnchorAsync().ConfigureAwait(false);
+        var isNew = client.Name != "" && await TryCreateAnchorAsync().ConfigureAwait(false);
         if (isExclusive && !isNew) throw new ErrnoException(Errno.EEXIST, "the lockspace exists on this node");
     }
 
-    public async Task CheckUnusedAsync()
+    public async Task ThrowIfInUseAsync()
     {
-        var localNode = await NameOfAsync(0).ConfigureAwait(false);
-        var locks = await ListAsync(localNode).ConfigureAwait(false);
+        var localNode = await GetNodeNameAsync(0).ConfigureAwait(false);
+        var locks = await ListLocksAsync(localNode).ConfigureAwait(false);
         if (locks.Any())
             throw new ErrnoException(Errno.EBUSY, "the lockspace has locks on this node");
     }
@@ -48,7 +48,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     {
         // Skip the default lockspace, whose orphans may belong to clients that do not use libdlm.
         if (client.Name == "") return;
-        var localNode = await NameOfAsync(0).ConfigureAwait(false);
+        var localNode = await GetNodeNameAsync(0).ConfigureAwait(false);
         await PurgeAsync(localNode, program: "").ConfigureAwait(false);
     }
 
@@ -58,59 +58,61 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     public async Task PurgeAsync(int nodeId, int processId)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(processId);
-        var node = await NameOfAsync(nodeId).ConfigureAwait(false);
-        var label = processId == 0 ? "" : LockspaceClient.ProcessLabel(processId);
-        var purged = new HashSet<string>();
+        var node = await GetNodeNameAsync(nodeId).ConfigureAwait(false);
+        var processLabel = processId == 0 ? "" : LockspaceClient.FormatProcessLabel(processId);
+        var purgedPrograms = new HashSet<string>();
         // Repeat until nothing new is found, because a listing shows only the first locks of each name.
-        int before;
+        int previousCount;
         do
         {
-            before = purged.Count;
-            foreach (var each in await ListAsync(node).ConfigureAwait(false))
+            previousCount = purgedPrograms.Count;
+            foreach (var entry in await ListLocksAsync(node).ConfigureAwait(false))
             {
-                var isOrphanOfProcess = each.IsOrphan && each.Program.EndsWith(label, StringComparison.Ordinal);
+                var isOrphanOfProcess =
+                    entry.IsOrphan && entry.Program.EndsWith(processLabel, StringComparison.Ordinal);
                 if (!isOrphanOfProcess) continue;
-                if (purged.Add(each.Program)) await PurgeAsync(node, each.Program).ConfigureAwait(false);
+                if (purgedPrograms.Add(entry.Program)) await PurgeAsync(node, entry.Program).ConfigureAwait(false);
             }
         }
-        while (purged.Count > before);
+        while (purgedPrograms.Count > previousCount);
     }
 
     /// <summary>Creates this node's anchor lock. Returns false if it already exists.</summary>
-    private async Task<bool> TryAnchorAsync()
+    private async Task<bool> TryCreateAnchorAsync()
     {
         // The name is longer than any that a libdlm client can use, so it cannot collide.
-        var name = await NameOfAsync(0).ConfigureAwait(false)
+        var name = await GetNodeNameAsync(0).ConfigureAwait(false)
             + " keeps this lockspace of libdlm until a call of dlm_release_lockspace";
-        var take = new TakeLock(
-            name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent, client.Root);
+        var request = new TakeLock(
+            name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent,
+            client.OpenCall);
         while (true)
         {
-            var response = await client.AskAsync(take).ConfigureAwait(false);
+            var response = await client.RequestAsync(request).ConfigureAwait(false);
             // Abandoning a persistent lock turns it into an orphan, which outlives this process.
             lock (client.Gate) client.Channel.Abandon(response.Call);
-            if (LockFaults.Of(response, client.Name) is not { } fault) return true;
+            if (LockFaults.FromResponse(response, client.Name) is not { } fault) return true;
             if (response.Answer is LockTold { Outcome: LockOutcome.Busy }) return false;
             if (fault.Errno != Errno.EAGAIN) throw fault;
             // As in the kernel, a creation waits for the end of a recovery.
-            await Task.Delay(Pause).ConfigureAwait(false);
+            await Task.Delay(RetryDelay).ConfigureAwait(false);
         }
     }
 
     private async Task PurgeAsync(string node, string program)
     {
-        var response = await client.AskAsync(new PurgeLocks(client.Root, Name: "", node, program))
+        var response = await client.RequestAsync(new PurgeLocks(client.OpenCall, Name: "", node, program))
             .ConfigureAwait(false);
-        if (LockFaults.Of(response, node) is { } fault) throw fault;
+        if (LockFaults.FromResponse(response, node) is { } fault) throw fault;
     }
 
     /// <summary>Lists a node's locks in this lockspace, except for the anchor.</summary>
-    private async Task<IEnumerable<LockEntry>> ListAsync(string node) =>
+    private async Task<IEnumerable<LockEntry>> ListLocksAsync(string node) =>
         (await cluster.Locks.FindAsync(new LockFilter(Space: client.Name)).ConfigureAwait(false)).Entries
         .Where(each => each.Node == node && each.Program != AnchorProgram);
 
     /// <summary>Returns a node's name. Its id is its number plus one, and the id zero means this node.</summary>
-    private async Task<string> NameOfAsync(int nodeId)
+    private async Task<string> GetNodeNameAsync(int nodeId)
     {
         if (nodeId == 0) return (await cluster.GetMembershipAsync().ConfigureAwait(false)).Node;
         var status = await cluster.GetStatusAsync().ConfigureAwait(false);

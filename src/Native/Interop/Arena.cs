@@ -9,7 +9,7 @@ internal sealed unsafe class Arena : IDisposable
     private readonly List<nint> _blocks = [];
 
     /// <summary>Copies text to native memory as a UTF-8 C string. Returns NULL for null.</summary>
-    public byte* Text(string? text) => text is null ? null : Copy<byte>(Encoding.UTF8.GetBytes(text));
+    public byte* CopyText(string? text) => text is null ? null : Copy<byte>(Encoding.UTF8.GetBytes(text));
 
     /// <summary>
     /// Copies items to native memory, followed by one zeroed item, so that bytes can be read as a C string.
@@ -22,7 +22,8 @@ internal sealed unsafe class Arena : IDisposable
         return block;
     }
 
-    public CountedArray Counted<T>(ReadOnlySpan<T> items) where T : unmanaged => new(items.Length, (nint)Copy(items));
+    public CountedArray CopyWithCount<T>(ReadOnlySpan<T> items) where T : unmanaged =>
+        new(items.Length, (nint)Copy(items));
 
     public void Dispose()
     {

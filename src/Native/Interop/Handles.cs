@@ -7,10 +7,10 @@ namespace Ocf.Native;
 /// </summary>
 internal static class Handles
 {
-    private static readonly ConcurrentDictionary<int, object> Open = [];
+    private static readonly ConcurrentDictionary<int, object> Targets = [];
 
     // Start at a random number, so that handles which a child of fork() has inherited do not match those it creates.
-    private static int _last = Random.Shared.Next();
+    private static int _lastHandle = Random.Shared.Next();
 
     /// <summary>
     /// Registers an object and returns its handle, a positive number that recurs only after 2^31 others.
@@ -19,25 +19,25 @@ internal static class Handles
     {
         while (true)
         {
-            var handle = Interlocked.Increment(ref _last) & int.MaxValue;
-            if (handle != 0 && Open.TryAdd(handle, target)) return handle;
+            var handle = Interlocked.Increment(ref _lastHandle) & int.MaxValue;
+            if (handle != 0 && Targets.TryAdd(handle, target)) return handle;
         }
     }
 
     public static T Get<T>(long handle) where T : class =>
-        handle is > 0 and <= int.MaxValue && Open.TryGetValue((int)handle, out var target) && target is T typed
+        handle is > 0 and <= int.MaxValue && Targets.TryGetValue((int)handle, out var target) && target is T typed
             ? typed
-            : throw Unknown(handle);
+            : throw UnknownHandleError(handle);
 
     /// <summary>Removes a handle and returns its object. If several threads race, only one succeeds.</summary>
     public static T Remove<T>(long handle) where T : class
     {
         var target = Get<T>(handle);
-        return TryRemove((int)handle) ? target : throw Unknown(handle);
+        return TryRemove((int)handle) ? target : throw UnknownHandleError(handle);
     }
 
-    public static bool TryRemove(int handle) => Open.TryRemove(handle, out _);
+    public static bool TryRemove(int handle) => Targets.TryRemove(handle, out _);
 
-    private static ErrnoException Unknown(long handle) =>
+    private static ErrnoException UnknownHandleError(long handle) =>
         new(Errno.EBADF, $"handle {handle} is closed, of another kind, or of another process");
 }

@@ -14,7 +14,7 @@ internal static partial class Libc
     public static int OpenEventFd()
     {
         var fd = EventFd(initial: 0, CloseOnExec | NonBlocking);
-        if (fd < 0) throw Fault();
+        if (fd < 0) throw LastErrorAsException();
         return fd;
     }
 
@@ -23,28 +23,28 @@ internal static partial class Libc
     /// </summary>
     public static bool AwaitReadable(int fd, int milliseconds)
     {
-        var entry = new PollEntry(fd, Readable, Found: 0);
+        var entry = new PollEntry(fd, Readable, ReturnedEvents: 0);
         var readyCount = Poll(ref entry, count: 1, milliseconds);
-        if (readyCount < 0) throw Fault();
+        if (readyCount < 0) throw LastErrorAsException();
         return readyCount > 0;
     }
 
     /// <summary>Waits until either descriptor is readable, or a signal arrives.</summary>
-    public static void AwaitEither(int first, int second)
+    public static void WaitUntilEitherReadable(int first, int second)
     {
-        Span<PollEntry> entries = [new(first, Readable, Found: 0), new(second, Readable, Found: 0)];
+        Span<PollEntry> entries = [new(first, Readable, ReturnedEvents: 0), new(second, Readable, ReturnedEvents: 0)];
         var readyCount = Poll(ref entries[0], count: 2, milliseconds: -1);
         if (readyCount >= 0) return;
-        var fault = Fault();
+        var fault = LastErrorAsException();
         if (fault.Errno != Errno.EINTR) throw fault;
     }
 
     /// <summary>Writes the bytes if the descriptor is writable right now, and otherwise drops them.</summary>
     public static void WriteIfReady(int fd, ReadOnlySpan<byte> bytes)
     {
-        var entry = new PollEntry(fd, Writable, Found: 0);
+        var entry = new PollEntry(fd, Writable, ReturnedEvents: 0);
         var readyCount = Poll(ref entry, count: 1, milliseconds: 0);
-        if (readyCount > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
+        if (readyCount > 0 && entry.ReturnedEvents == Writable) Write(fd, bytes, bytes.Length);
     }
 
     [LibraryImport("libc", EntryPoint = "_exit")]
@@ -71,9 +71,9 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "write")]
     private static partial nint Write(int fd, ReadOnlySpan<byte> bytes, nint length);
 
-    private static ErrnoException Fault() =>
+    private static ErrnoException LastErrorAsException() =>
         new((Errno)Marshal.GetLastPInvokeError(), Marshal.GetLastPInvokeErrorMessage());
 
     /// <summary>Mirrors <c>struct pollfd</c>.</summary>
-    private readonly record struct PollEntry(int Fd, short Wanted, short Found);
+    private readonly record struct PollEntry(int Fd, short RequestedEvents, short ReturnedEvents);
 }

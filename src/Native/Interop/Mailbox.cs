@@ -11,21 +11,21 @@ internal sealed class Mailbox : IDisposable
     private readonly Lock _gate = new();
 
     // Held while callbacks run, so that only one thread runs them at a time.
-    private readonly Lock _running = new();
+    private readonly Lock _dispatchLock = new();
     private readonly Queue<Action> _pending = [];
 
     // Producers wait for this while the queue is full. It completes when the queue has drained to half its capacity.
-    private TaskCompletionSource? _room;
+    private TaskCompletionSource? _spaceAvailable;
     private Exception? _failure;
     private bool _isDisposed;
 
     // Counts the owner and each thread in Dispatch, so that the descriptor is not closed and reused while one polls it.
-    private int _users = 1;
+    private int _fdReferenceCount = 1;
 
     public int Fd { get; } = Libc.OpenEventFd();
 
     /// <summary>Whether this thread is inside a callback. No other thread can run one until it returns.</summary>
-    public bool IsInCallback => _running.IsHeldByCurrentThread;
+    public bool IsInCallback => _dispatchLock.IsHeldByCurrentThread;
 
     /// <summary>
     /// Queues a callback without a limit, even after a failure. Use it where the client's own calls bound the number of
@@ -50,8 +50,8 @@ internal sealed class Mailbox : IDisposable
         {
             Post(callback);
             if (_pending.Count < Capacity) return Task.CompletedTask;
-            _room ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            return _room.Task.WaitAsync(cancellation);
+            _spaceAvailable ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _spaceAvailable.Task.WaitAsync(cancellation);
         }
     }
 
@@ -70,12 +70,12 @@ internal sealed class Mailbox : IDisposable
     /// Waits for a callback, and runs the pending ones. Returns how many ran, which is zero after a timeout. A negative
     /// timeout waits forever.
     /// </summary>
-    public int Dispatch(int milliseconds, int atMost = Capacity)
+    public int Dispatch(int milliseconds, int maxCallbacks = Capacity)
     {
         lock (_gate)
         {
-            if (_isDisposed) throw Closed();
-            _users++;
+            if (_isDisposed) throw ClosedError();
+            _fdReferenceCount++;
         }
 
         try
@@ -83,15 +83,16 @@ internal sealed class Mailbox : IDisposable
             var deadline = Environment.TickCount64 + milliseconds;
             while (true)
             {
-                var count = RunPending(atMost);
-                var left = milliseconds < 0 ? -1 : (int)Math.Max(0, deadline - Environment.TickCount64);
-                if (count > 0 || left == 0) return count;
-                if (!Libc.AwaitReadable(Fd, left)) return 0;
+                var count = RunPending(maxCallbacks);
+                var remainingMilliseconds =
+                    milliseconds < 0 ? -1 : (int)Math.Max(0, deadline - Environment.TickCount64);
+                if (count > 0 || remainingMilliseconds == 0) return count;
+                if (!Libc.AwaitReadable(Fd, remainingMilliseconds)) return 0;
             }
         }
         finally
         {
-            Release();
+            ReleaseFd();
         }
     }
 
@@ -101,25 +102,25 @@ internal sealed class Mailbox : IDisposable
         {
             if (_isDisposed) return;
             _isDisposed = true;
-            _failure = Closed();
+            _failure = ClosedError();
             _pending.Clear();
-            _room?.TrySetResult();
+            _spaceAvailable?.TrySetResult();
             Libc.EventFdWrite(Fd, 1);
-            Release();
+            ReleaseFd();
         }
     }
 
-    private static ErrnoException Closed() => new(Errno.EBADF, "the handle was closed");
+    private static ErrnoException ClosedError() => new(Errno.EBADF, "the handle was closed");
 
-    private int RunPending(int atMost)
+    private int RunPending(int maxCallbacks)
     {
-        lock (_running)
+        lock (_dispatchLock)
         {
             var count = 0;
-            while (count < atMost)
+            while (count < maxCallbacks)
             {
                 // If callbacks have run, return their count, and leave a failure to the next dispatch.
-                var callback = Take(mayFail: count == 0);
+                var callback = Dequeue(throwsOnFailure: count == 0);
                 if (callback is null) break;
                 callback();
                 count++;
@@ -129,13 +130,13 @@ internal sealed class Mailbox : IDisposable
         }
     }
 
-    private Action? Take(bool mayFail)
+    private Action? Dequeue(bool throwsOnFailure)
     {
         lock (_gate)
         {
             if (!_pending.TryDequeue(out var callback))
             {
-                if (mayFail && _failure is not null) throw _failure;
+                if (throwsOnFailure && _failure is not null) throw _failure;
                 return null;
             }
 
@@ -143,20 +144,20 @@ internal sealed class Mailbox : IDisposable
             if (_pending.Count == 0 && _failure is null) Libc.EventFdRead(Fd, out _);
             if (_pending.Count <= Capacity / 2)
             {
-                _room?.SetResult();
-                _room = null;
+                _spaceAvailable?.SetResult();
+                _spaceAvailable = null;
             }
 
             return callback;
         }
     }
 
-    private void Release()
+    private void ReleaseFd()
     {
         lock (_gate)
         {
-            _users--;
-            if (_users == 0) Libc.Close(Fd);
+            _fdReferenceCount--;
+            if (_fdReferenceCount == 0) Libc.Close(Fd);
         }
     }
 }

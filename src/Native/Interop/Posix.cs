@@ -14,7 +14,7 @@ internal static unsafe class Posix
     [ThreadStatic] private static byte[]? _lastError;
 
     /// <summary>The message of this thread's last error as a C string; empty if there was none.</summary>
-    public static byte* LastError => (byte*)Marshal.UnsafeAddrOfPinnedArrayElement(_lastError ??= Pin(""), 0);
+    public static byte* LastError => (byte*)Marshal.UnsafeAddrOfPinnedArrayElement(_lastError ??= ToPinnedUtf8(""), 0);
 
     /// <summary>Returns the result of the call, or sets errno and returns -1 if it throws.</summary>
     public static int Call(Func<int> call)
@@ -25,22 +25,22 @@ internal static unsafe class Posix
         }
         catch (Exception fault)
         {
-            Marshal.SetLastSystemError((int)Report(fault));
+            Marshal.SetLastSystemError((int)RecordError(fault));
             return -1;
         }
     }
 
     /// <summary>Runs the call and returns 0, or sets errno and returns -1 if it throws.</summary>
-    public static int Do(Action call) => Call(() =>
+    public static int Run(Action call) => Call(() =>
     {
         call();
         return 0;
     });
 
     /// <summary>Returns the errno value for an exception, and stores its message as this thread's last error.</summary>
-    public static Errno Report(Exception fault)
+    public static Errno RecordError(Exception fault)
     {
-        _lastError = Pin(fault.Message);
+        _lastError = ToPinnedUtf8(fault.Message);
         return fault switch
         {
             ErrnoException known => known.Errno,
@@ -61,7 +61,7 @@ internal static unsafe class Posix
     }
 
     /// <summary>Encodes text as a NUL-terminated C string in an array that the garbage collector never moves.</summary>
-    private static byte[] Pin(string text)
+    private static byte[] ToPinnedUtf8(string text)
     {
         var bytes = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(text) + 1, pinned: true);
         Encoding.UTF8.GetBytes(text, bytes);

@@ -7,20 +7,20 @@ namespace Ocf.Native;
 /// The state machine of one lock from its request to its release, with at most one pending operation. An operation
 /// either throws at once or completes later. Callers must hold the monitor of the lockspace.
 /// </summary>
-/// <param name="space">The lockspace that the lock belongs to.</param>
+/// <param name="lockspace">The lockspace that the lock belongs to.</param>
 /// <param name="name">The name of the lock.</param>
 /// <param name="owner">The transaction, for deadlock detection; empty for none.</param>
-/// <param name="blocking">Is called with the mode of a request that this lock blocks.</param>
-internal sealed class AsyncLock(LockspaceClient space, string name, string owner, Action<LockMode> blocking)
+/// <param name="onBlocking">Is called with the mode of a request that this lock blocks.</param>
+internal sealed class AsyncLock(LockspaceClient lockspace, string name, string owner, Action<LockMode> onBlocking)
 {
     private LockOperation? _pending;
 
     // Set once the pending operation is being cancelled: the error to report if the cancellation succeeds.
-    private ErrnoException? _withdrawal;
+    private ErrnoException? _cancellationError;
     private Timer? _timer;
 
     // The number of the call that acquired the lock. Later requests identify the lock by it.
-    private ulong _call;
+    private ulong _acquireCall;
     private bool _isPersistent;
 
     public string Name => name;
@@ -39,41 +39,42 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// Whether the granted mode is at least as strong as this one, so that a conversion waits for no other client. The
     /// modes are ordered by strength, except that PR does not include CW.
     /// </summary>
-    public bool Covers(LockMode mode) =>
+    public bool IsAtLeastAsStrongAs(LockMode mode) =>
         mode <= Grant?.Mode && (mode, Grant.Mode) != (LockMode.ConcurrentWrite, LockMode.ProtectedRead);
 
     /// <summary>Whether a conversion to this mode may write the lock's value.</summary>
-    public bool MayWrite(LockMode next) => Grant?.Mode >= LockMode.ProtectedWrite && Covers(next);
+    public bool MayWriteValue(LockMode targetMode) =>
+        Grant?.Mode >= LockMode.ProtectedWrite && IsAtLeastAsStrongAs(targetMode);
 
-    public bool Blocks(LockMode wanted) => !IsEnding && Grant?.Mode.Allows(wanted) == false;
+    public bool Blocks(LockMode requestedMode) => !IsEnding && Grant?.Mode.Allows(requestedMode) == false;
 
     public void Acquire(LockOperation operation)
     {
-        space.Add(this);
+        lockspace.Add(this);
         _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
-        Begin(operation);
-        _call = SendAcquire(
-            operation.Mode, operation.WaitTimeout, operation.Flags, response => OnAnswer(operation, response));
+        BeginOperation(operation);
+        _acquireCall = SendAcquire(
+            operation.Mode, operation.NodeTimeout, operation.Flags, response => OnResponse(operation, response));
     }
 
     public void Convert(LockOperation operation)
     {
-        space.ThrowIfFailed();
+        lockspace.ThrowIfFailed();
         CheckIdle(operation);
         var becomesPersistent = operation.Flags.HasFlag(LockFlags.Persistent) && !_isPersistent;
         if (becomesPersistent && Grant?.Mode != LockMode.Null)
-            throw Fault(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
-        Begin(operation);
+            throw CreateError(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
+        BeginOperation(operation);
         if (becomesPersistent)
         {
             // Acquire a second, persistent lock first. OnReplacement continues the conversion.
             SendAcquire(
-                LockMode.Null, operation.WaitTimeout, LockFlags.Persistent | LockFlags.NoOrder,
-                response => OnReplacement(operation, response));
+                LockMode.Null, operation.NodeTimeout, LockFlags.Persistent | LockFlags.NoOrder,
+                response => OnReplacementResponse(operation, response));
         }
         else
         {
-            SendConversion(operation, response => OnAnswer(operation, response));
+            SendConversion(operation, response => OnResponse(operation, response));
         }
     }
 
@@ -83,24 +84,26 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// </summary>
     public void Release(LockOperation operation)
     {
-        if (space.Failure is not null) Abandon();
-        space.ThrowIfFailed();
+        if (lockspace.Failure is not null) Abandon();
+        lockspace.ThrowIfFailed();
         if (operation.ChangesValue) CheckIdle(operation);
         IsEnding = true;
-        Finish(Fault(Errno.ECANCELED, "the lock was released"));
-        Begin(operation);
-        if (operation.ChangesValue) SendConversion(operation, response => SendRelease(LockFaults.Of(response, name)));
+        CompleteOperation(CreateError(Errno.ECANCELED, "the lock was released"));
+        BeginOperation(operation);
+        if (operation.ChangesValue)
+            SendConversion(operation, response => SendRelease(LockFaults.FromResponse(response, name)));
         else SendRelease(writeFault: null);
     }
 
     /// <summary>Cancels the pending operation, which then fails with this error unless it is granted first.</summary>
     public void Cancel(Errno reason)
     {
-        if (_pending is null || _withdrawal is not null || IsEnding) return;
+        if (_pending is null || _cancellationError is not null || IsEnding) return;
         // Never cancel a down-conversion, because a recovery could carry it out and still report it as cancelled.
-        if (Covers(_pending.Mode)) return;
-        _withdrawal = Fault(reason, reason == Errno.ETIMEDOUT ? "not granted in time" : "the request was cancelled");
-        space.Channel.Ask(new CancelLock(_call));
+        if (IsAtLeastAsStrongAs(_pending.Mode)) return;
+        _cancellationError =
+            CreateError(reason, reason == Errno.ETIMEDOUT ? "not granted in time" : "the request was cancelled");
+        lockspace.Channel.SendRequest(new CancelLock(_acquireCall));
     }
 
     /// <summary>
@@ -109,44 +112,47 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     public void Fail(ErrnoException failure)
     {
         if (Grant is null || IsEnding) Abandon();
-        else Finish(failure);
+        else CompleteOperation(failure);
     }
 
     /// <summary>Gives up the lock without a clean release, as if the client had died.</summary>
     public void Abandon()
     {
-        space.Channel.Abandon(_call);
-        End(space.Failure ?? Fault(Errno.EBADF, "the lockspace was closed"));
+        lockspace.Channel.Abandon(_acquireCall);
+        EndLock(lockspace.Failure ?? CreateError(Errno.EBADF, "the lockspace was closed"));
     }
 
     private void CheckIdle(LockOperation operation)
     {
-        if (IsPending || IsEnding) throw Fault(Errno.EBUSY, "an earlier request has not completed");
-        if (operation.ChangesValue && !MayWrite(operation.Mode))
-            throw Fault(Errno.EINVAL, "only a holder of PW or EX changes the value, with a mode that is no stronger");
+        if (IsPending || IsEnding) throw CreateError(Errno.EBUSY, "an earlier request has not completed");
+        if (operation.ChangesValue && !MayWriteValue(operation.Mode))
+            throw CreateError(
+                Errno.EINVAL, "only a holder of PW or EX changes the value, with a mode that is no stronger");
     }
 
-    private void Begin(LockOperation operation)
+    private void BeginOperation(LockOperation operation)
     {
         _pending = operation;
-        _withdrawal = null;
-        if (operation.Wait > TimeSpan.Zero) _timer = new(OnTimeout, operation, operation.Wait, TimeSpan.Zero);
+        _cancellationError = null;
+        if (operation.MaxWait > TimeSpan.Zero) _timer = new(OnTimeout, operation, operation.MaxWait, TimeSpan.Zero);
     }
 
     private void OnTimeout(object? operation)
     {
-        lock (space.Gate)
+        lock (lockspace.Gate)
             if (_pending == operation)
                 Cancel(Errno.ETIMEDOUT);
     }
 
-    private ulong SendAcquire(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> answered)
+    private ulong SendAcquire(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> onResponse)
     {
-        var take = new TakeLock(name, mode, timeout, LockspaceClient.Program, owner, (uint)flags, space.Root);
-        return space.Channel.Ask(take, response =>
+        var request =
+            new TakeLock(name, mode, timeout, LockspaceClient.ClientLabel, owner, (uint)flags, lockspace.OpenCall);
+        return lockspace.Channel.SendRequest(request, response =>
         {
-            if (response.Answer is LockTold { Outcome: LockOutcome.Wanted } wanted) blocking(wanted.Mode);
-            else answered(response);
+            if (response.Answer is LockTold { Outcome: LockOutcome.Wanted } blockedRequest)
+                onBlocking(blockedRequest.Mode);
+            else onResponse(response);
         });
     }
 
@@ -154,72 +160,73 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// Continues a conversion that makes the lock persistent. Persistence is fixed at acquisition, so the old NL lock
     /// is swapped for the new persistent NL lock, which is then converted.
     /// </summary>
-    private void OnReplacement(LockOperation operation, ClientTold response)
+    private void OnReplacementResponse(LockOperation operation, ClientTold response)
     {
         // A final answer means that the persistent lock was not granted.
         if (response.IsLast)
         {
-            OnAnswer(operation, response);
+            OnResponse(operation, response);
             return;
         }
 
         // Release the old lock if the conversion is still wanted, and otherwise the new one.
-        var isWanted = _pending == operation && _withdrawal is null;
-        space.Channel.Ask(new ReleaseLock(isWanted ? _call : response.Call, ReleaseScope.All));
-        if (isWanted)
+        var isStillWanted = _pending == operation && _cancellationError is null;
+        lockspace.Channel.SendRequest(new ReleaseLock(isStillWanted ? _acquireCall : response.Call, ReleaseScope.All));
+        if (isStillWanted)
         {
-            _call = response.Call;
+            _acquireCall = response.Call;
             _isPersistent = true;
-            SendConversion(operation, answer => OnAnswer(operation, answer));
+            SendConversion(operation, answer => OnResponse(operation, answer));
         }
         else if (_pending == operation)
         {
-            Finish(_withdrawal);
+            CompleteOperation(_cancellationError);
         }
     }
 
-    private void SendConversion(LockOperation operation, Action<ClientTold> answered)
+    private void SendConversion(LockOperation operation, Action<ClientTold> onResponse)
     {
-        var timeout = Covers(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.WaitTimeout;
+        var timeout = IsAtLeastAsStrongAs(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.NodeTimeout;
         var flags = (uint)(operation.Flags & ~LockFlags.Persistent);
-        space.Channel.Ask(new ConvertLock(_call, operation.Mode, timeout, operation.Value, flags), answered);
+        lockspace.Channel
+            .SendRequest(new ConvertLock(_acquireCall, operation.Mode, timeout, operation.Value, flags), onResponse);
     }
 
     private void SendRelease(ErrnoException? writeFault)
     {
         // If the write failed, abandon the lock, because a clean release would let the next holder trust the old value.
-        if (writeFault is not null) space.Channel.Abandon(_call);
-        space.Channel.Ask(new ReleaseLock(_call, ReleaseScope.All), _ => End(writeFault));
+        if (writeFault is not null) lockspace.Channel.Abandon(_acquireCall);
+        lockspace.Channel.SendRequest(new ReleaseLock(_acquireCall, ReleaseScope.All), _ => EndLock(writeFault));
     }
 
-    private void OnAnswer(LockOperation operation, ClientTold response)
+    private void OnResponse(LockOperation operation, ClientTold response)
     {
-        var fault = LockFaults.Of(response, name);
-        if (fault?.Errno == Errno.ENOLCK) space.Fail(fault);
+        var fault = LockFaults.FromResponse(response, name);
+        if (fault?.Errno == Errno.ENOLCK) lockspace.Fail(fault);
         if (_pending != operation) return;
         if (response.Answer is LockTold { Token: > 0 } granted) Grant = granted;
         fault = fault?.Errno switch
         {
-            Errno.ECANCELED => _withdrawal ?? fault,
+            Errno.ECANCELED => _cancellationError ?? fault,
             // The node refuses to queue a request only while it revokes its locks, so treat that as a lost lock.
-            Errno.EAGAIN when operation.Wait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
+            Errno.EAGAIN when operation.MaxWait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
             _ => fault,
         };
-        if (fault?.Errno == Errno.ENOLCK) space.Fail(fault);
-        else if (Grant is null) End(fault);
-        else Finish(fault);
+        if (fault?.Errno == Errno.ENOLCK) lockspace.Fail(fault);
+        else if (Grant is null) EndLock(fault);
+        else CompleteOperation(fault);
     }
 
     /// <summary>Removes the lock from its lockspace, and completes the pending operation.</summary>
-    private void End(ErrnoException? fault)
+    private void EndLock(ErrnoException? fault)
     {
         IsEnding = true;
         Grant = null;
-        space.Remove(this);
-        Finish(fault);
+        lockspace.Remove(this);
+        CompleteOperation(fault);
     }
 
-    private void Finish(ErrnoException? fault)
+    private void CompleteOperation(ErrnoException? fault)
     {
         _timer?.Dispose();
         var finished = _pending;
@@ -228,5 +235,5 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         finished?.Complete(fault);
     }
 
-    private ErrnoException Fault(Errno errno, string why) => new(errno, $"'{name}': {why}");
+    private ErrnoException CreateError(Errno errno, string reason) => new(errno, $"'{name}': {reason}");
 }

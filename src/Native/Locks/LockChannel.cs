@@ -5,30 +5,30 @@ using Ocf.Kernel;
 namespace Ocf.Native;
 
 /// <summary>
-/// The connection of one lockspace handle. Unlike <see cref="LockLine"/>, it numbers and queues a request without
+/// The connection of one lockspace handle. Unlike <see cref="LockConnection"/>, it numbers and queues a request without
 /// waiting, so that a C call and the answers to it can update a lock under the same monitor.
 /// </summary>
 internal sealed class LockChannel(Connection connection, object gate) : IDisposable
 {
     private readonly Dictionary<ulong, Action<ClientTold>> _listeners = [];
-    private Task _writing = Task.CompletedTask;
-    private ulong _last;
+    private Task _lastWrite = Task.CompletedTask;
+    private ulong _lastCall;
 
     /// <summary>
     /// Sends a request and returns the number of the call. The listener gets each answer under the monitor.
     /// </summary>
-    public ulong Ask(ClientRequest request, Action<ClientTold>? listener = null)
+    public ulong SendRequest(ClientRequest request, Action<ClientTold>? listener = null)
     {
-        _last++;
-        Send(new ClientAsk(_last, request));
-        if (listener is not null) _listeners[_last] = listener;
-        return _last;
+        _lastCall++;
+        EnqueueWrite(new ClientAsk(_lastCall, request));
+        if (listener is not null) _listeners[_lastCall] = listener;
+        return _lastCall;
     }
 
     /// <summary>Ends a call, and asks the node to treat it as if the client had died.</summary>
     public void Abandon(ulong call)
     {
-        if (_listeners.Remove(call)) Send(new ClientAsk(call, HasFailed: true));
+        if (_listeners.Remove(call)) EnqueueWrite(new ClientAsk(call, HasFailed: true));
     }
 
     /// <summary>Passes answers to their listeners until the connection ends.</summary>
@@ -48,14 +48,14 @@ internal sealed class LockChannel(Connection connection, object gate) : IDisposa
     public void Dispose() => connection.Dispose();
 
     /// <summary>Chains the write after the previous one, so that requests reach the node in order.</summary>
-    private void Send(ClientAsk ask)
+    private void EnqueueWrite(ClientAsk message)
     {
-        _writing = WriteAsync(_writing, ClientFrames.Encode(ask));
+        _lastWrite = WriteAsync(_lastWrite, ClientFrames.Encode(message));
     }
 
     private async Task WriteAsync(Task previous, byte[] frame)
     {
         await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await connection.AskAsync([frame]).ConfigureAwait(false);
+        await connection.SendAsync([frame]).ConfigureAwait(false);
     }
 }

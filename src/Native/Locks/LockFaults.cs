@@ -7,22 +7,22 @@ namespace Ocf.Native;
 internal static class LockFaults
 {
     /// <summary>Returns the error for an answer, or null if the request succeeded.</summary>
-    public static ErrnoException? Of(ClientTold response, string name)
+    public static ErrnoException? FromResponse(ClientTold response, string name)
     {
-        var (errno, why) = response switch
+        var (errno, reason) = response switch
         {
-            { Answer: LockTold answer } => Explain(answer),
+            { Answer: LockTold answer } => TranslateOutcome(answer),
             { Status: ClientStatus.Answered } => default,
             { Status: ClientStatus.Lost } => (Errno.ENOLCK, "the node has dropped answers; open the lockspace again"),
             { Status: ClientStatus.Forbidden } => (Errno.EACCES, response.Why),
             { Status: ClientStatus.TryAgain } => (Errno.ENOBUFS, response.Why),
             _ => (Errno.EINVAL, response.Why),
         };
-        return errno == default ? null : new(errno, $"'{name}': {why}");
+        return errno == default ? null : new(errno, $"'{name}': {reason}");
     }
 
     /// <summary>Returns the errno value and the message for an outcome, or the default value for a success.</summary>
-    private static (Errno, string) Explain(LockTold response) => response.Outcome switch
+    private static (Errno, string) TranslateOutcome(LockTold response) => response.Outcome switch
     {
         LockOutcome.Granted or LockOutcome.Done or LockOutcome.Released => default,
         LockOutcome.Busy => (Errno.EAGAIN, "a conflicting lock is held or requested, by this client or another"),

@@ -4,15 +4,15 @@ using Ocf.Locks;
 namespace Ocf.Native;
 
 /// <summary>A request for a new lock, a conversion or a release. It completes once, under the monitor.</summary>
-/// <param name="completed">Is called with the error, or with null on success.</param>
-internal sealed class LockOperation(Action<ErrnoException?> completed)
+/// <param name="onCompleted">Is called with the error, or with null on success.</param>
+internal sealed class LockOperation(Action<ErrnoException?> onCompleted)
 {
     public LockMode Mode { get; init; }
 
     public LockFlags Flags { get; init; }
 
     /// <summary>How long the request may wait; zero if it must not be queued.</summary>
-    public TimeSpan Wait { get; init; } = Timeout.InfiniteTimeSpan;
+    public TimeSpan MaxWait { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>The lock value to write, or null to write none.</summary>
     public Payload? Value { get; init; }
@@ -23,7 +23,7 @@ internal sealed class LockOperation(Action<ErrnoException?> completed)
     /// The timeout sent to the node, which only says whether to queue the request. The library enforces the real
     /// timeout, because the node's timeouts pause during a recovery and are limited to a day.
     /// </summary>
-    public TimeSpan WaitTimeout => Wait == TimeSpan.Zero ? Wait : Timeout.InfiniteTimeSpan;
+    public TimeSpan NodeTimeout => MaxWait == TimeSpan.Zero ? MaxWait : Timeout.InfiniteTimeSpan;
 
-    public void Complete(ErrnoException? fault) => completed(fault);
+    public void Complete(ErrnoException? fault) => onCompleted(fault);
 }

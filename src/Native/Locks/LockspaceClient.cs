@@ -26,8 +26,8 @@ internal sealed class LockspaceClient : IDisposable
         Name = name;
         // Keep the connection open. A named lockspace does not need this, because the call that opens it stays open.
         if (name == "")
-            foreach (var request in LastingConnection.Requests())
-                Channel.Ask(request);
+            foreach (var request in ConnectionKeepAlive.CreateRequests())
+                Channel.SendRequest(request);
         _ = ListenAsync();
     }
 
@@ -38,9 +38,9 @@ internal sealed class LockspaceClient : IDisposable
     /// This client's label on its locks. The executable's name is truncated so that the process id, by which orphans
     /// are purged, always fits.
     /// </summary>
-    public static string Program { get; } =
+    public static string ClientLabel { get; } =
         $"{string.Concat((Path.GetFileName(Environment.ProcessPath) ?? "").Take(15))} "
-        + ProcessLabel(Environment.ProcessId);
+        + FormatProcessLabel(Environment.ProcessId);
 
     /// <summary>The monitor of this handle and its locks. No callback of the program runs under it.</summary>
     public object Gate { get; } = new();
@@ -50,12 +50,12 @@ internal sealed class LockspaceClient : IDisposable
     public string Name { get; }
 
     /// <summary>The number of the call that opened the lockspace; zero for the default lockspace.</summary>
-    public ulong Root { get; private set; }
+    public ulong OpenCall { get; private set; }
 
     /// <summary>The error that failed this handle, or null while it works.</summary>
     public ErrnoException? Failure { get; private set; }
 
-    public static string ProcessLabel(int id) => $"(process {id})";
+    public static string FormatProcessLabel(int id) => $"(process {id})";
 
     /// <summary>Opens the lockspace if it exists, whatever its rules are.</summary>
     public async Task<bool> TryOpenAsync()
@@ -75,18 +75,18 @@ internal sealed class LockspaceClient : IDisposable
     }
 
     /// <summary>Sends a request and returns its first answer.</summary>
-    public Task<ClientTold> AskAsync(ClientRequest request)
+    public Task<ClientTold> RequestAsync(ClientRequest request)
     {
-        var first = new TaskCompletionSource<ClientTold>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var firstAnswer = new TaskCompletionSource<ClientTold>(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (Gate)
-            Channel.Ask(request, response =>
+            Channel.SendRequest(request, response =>
             {
-                var isFirstAnswer = first.TrySetResult(response);
+                var isFirstAnswer = firstAnswer.TrySetResult(response);
                 if (isFirstAnswer) return;
                 // A later answer matters only if it reports that the locks are lost.
-                if (LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
+                if (LockFaults.FromResponse(response, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
             });
-        return Task.WhenAny(first.Task, _failed.Task).Unwrap();
+        return Task.WhenAny(firstAnswer.Task, _failed.Task).Unwrap();
     }
 
     public void ThrowIfFailed()
@@ -139,10 +139,10 @@ internal sealed class LockspaceClient : IDisposable
         lock (Gate)
         {
             AbandonLocks();
-            Channel.Abandon(Root);
+            Channel.Abandon(OpenCall);
             // This request releases nothing more. Its answer confirms that the lock masters have seen the locks
             // abandoned, so the client's next attempt finds them free.
-            confirmed = AskAsync(new ReleaseLock(Root, ReleaseScope.Alone));
+            confirmed = RequestAsync(new ReleaseLock(OpenCall, ReleaseScope.Alone));
         }
 
         await confirmed.WaitAsync(AnswerTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -157,13 +157,13 @@ internal sealed class LockspaceClient : IDisposable
     {
         if (Name == "") return null;
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
-        var response = await AskAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, Program))
+        var response = await RequestAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, ClientLabel))
             .ConfigureAwait(false);
         // A restricted lockspace can be opened only as an administrator, so try that next.
         if (rules is null && !asAdministrator && response.Answer is LockTold { Outcome: LockOutcome.Forbidden })
             return await OpenAsync(rules: null, asAdministrator: true).ConfigureAwait(false);
-        Root = response.Call;
-        return LockFaults.Of(response, Name);
+        OpenCall = response.Call;
+        return LockFaults.FromResponse(response, Name);
     }
 
     private async Task ListenAsync()

@@ -61,7 +61,7 @@ internal abstract class CorosyncConnection
             result = await CallAsync(call, cancellation);
         }
 
-        CorosyncImports.Check(result);
+        CorosyncImports.ThrowOnError(result);
     }
 
     protected abstract int Initialize(out ulong handle);
@@ -79,11 +79,11 @@ internal abstract class CorosyncConnection
         {
             using var calls = _calls;
             Connect(cancellation);
-            Serve(cancellation);
+            RunEventLoop(cancellation);
         }
-        catch (Exception end)
+        catch (Exception exception)
         {
-            _ended.SetException(end);
+            _ended.SetException(exception);
         }
     }
 
@@ -96,23 +96,24 @@ internal abstract class CorosyncConnection
             result = Initialize(out handle);
         }
 
-        CorosyncImports.Check(result);
+        CorosyncImports.ThrowOnError(result);
         Handle = handle;
     }
 
     /// <summary>Alternates between the queued calls and Corosync's events. Ends only by an exception.</summary>
-    private void Serve(CancellationToken cancellation)
+    private void RunEventLoop(CancellationToken cancellation)
     {
         try
         {
-            using var wake = cancellation.Register(() => _calls.Post(cancellation.ThrowIfCancellationRequested));
-            CorosyncImports.Check(GetFd(out var fd));
+            using var wakeOnCancellation =
+                cancellation.Register(() => _calls.Post(cancellation.ThrowIfCancellationRequested));
+            CorosyncImports.ThrowOnError(GetFd(out var fd));
             while (true)
             {
                 _calls.Dispatch(0);
                 var result = Dispatch();
-                if (result == CorosyncImports.TryAgain) Libc.AwaitEither(fd, _calls.Fd);
-                else CorosyncImports.Check(result);
+                if (result == CorosyncImports.TryAgain) Libc.WaitUntilEitherReadable(fd, _calls.Fd);
+                else CorosyncImports.ThrowOnError(result);
             }
         }
         finally

@@ -28,7 +28,7 @@ internal static unsafe partial class CorosyncImports
     }
 
     /// <summary>Throws for a <c>cs_error_t</c> other than <c>CS_OK</c>.</summary>
-    public static void Check(int result)
+    public static void ThrowOnError(int result)
     {
         if (result == Ok) return;
         var (errno, reason) = result switch

@@ -11,19 +11,19 @@ namespace Ocf.Native;
 internal sealed class CorosyncMember(string name, IGroupListener listener) : CorosyncConnection
 {
     // CPG_TYPE_AGREED and CPG_MAX_NAME_LENGTH.
-    private const int Agreed = 2, MaxName = 128;
+    private const int AgreedOrder = 2, MaxNameLength = 128;
 
     // CPG_REASON_LEAVE and CPG_REASON_PROCDOWN.
     private const uint ReasonLeave = 2, ReasonProcessDown = 5;
 
-    private uint _local;
+    private uint _localNodeId;
     private bool _hasJoined;
 
     public async Task RunAsync(CancellationToken cancellation)
     {
         Start(cancellation);
         listener.OnConnected(SendAsync);
-        await RetryAsync(() => CpgLocalGet(Handle, out _local), cancellation);
+        await RetryAsync(() => CpgLocalGet(Handle, out _localNodeId), cancellation);
         await RetryAsync(Join, cancellation);
         await Ended;
     }
@@ -60,15 +60,15 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
     [UnmanagedCallersOnly]
     private static unsafe void OnMembers(
         ulong handle, void* group, Address* members, nint count, Address* left, nint leftCount, Address* joined,
-        nint joinedCount) => (Current as CorosyncMember)?.Report(
+        nint joinedCount) => (Current as CorosyncMember)?.ReportMembers(
         new(members, (int)count), new(joined, (int)joinedCount), new(left, (int)leftCount));
 
-    private void Deliver(Address sender, byte[] content) => listener.OnMessage(PeerOf(sender), content);
+    private void Deliver(Address sender, byte[] content) => listener.OnMessage(ToPeer(sender), content);
 
-    private void Report(Span<Address> members, Span<Address> joined, Span<Address> left) => listener.OnMembers(
-        [.. members.ToArray().Select(PeerOf)],
-        [.. joined.ToArray().Select(PeerOf)],
-        [.. left.ToArray().Select(address => PeerOf(address).Gone(TranslateReason(address.Reason)))]);
+    private void ReportMembers(Span<Address> members, Span<Address> joined, Span<Address> left) => listener.OnMembers(
+        [.. members.ToArray().Select(ToPeer)],
+        [.. joined.ToArray().Select(ToPeer)],
+        [.. left.ToArray().Select(address => ToPeer(address).WithDepartureReason(TranslateReason(address.Reason)))]);
 
     private static GoneBecause TranslateReason(uint reason) => reason switch
     {
@@ -77,9 +77,9 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
         _ => GoneBecause.NodeLost,
     };
 
-    private GroupPeer PeerOf(Address address)
+    private GroupPeer ToPeer(Address address)
     {
-        var isSelf = address.Node == _local && address.Pid == Environment.ProcessId;
+        var isSelf = address.Node == _localNodeId && address.Pid == Environment.ProcessId;
         return new(address.Node, address.Pid, Instance: 0, isSelf ? 1 : 0);
     }
 
@@ -90,20 +90,23 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
         return result;
     }
 
-    private Task SendAsync(byte[] content, GroupSend how, CancellationToken cancellation) => how == GroupSend.Agreed
-        ? RetryAsync(() => Multicast(content), cancellation)
-        : throw new ErrnoException(Errno.ENOTSUP, "corosync: safe delivery is not implemented; omit OCF_GROUP_SAFE");
+    private Task SendAsync(byte[] content, GroupSend delivery, CancellationToken cancellation) =>
+        delivery == GroupSend.Agreed
+            ? RetryAsync(() => Multicast(content), cancellation)
+            : throw new ErrnoException(
+                Errno.ENOTSUP, "corosync: safe delivery is not implemented; omit OCF_GROUP_SAFE");
 
     private unsafe int Multicast(byte[] content)
     {
         // The address and the length together form one struct iovec.
-        fixed (byte* bytes = content) return CpgMcastJoined(Handle, Agreed, [(nint)bytes, content.Length], count: 1);
+        fixed (byte* bytes = content) return CpgMcastJoined(
+            Handle, AgreedOrder, [(nint)bytes, content.Length], count: 1);
     }
 
     /// <summary>Encodes the group's name as a <c>struct cpg_name</c>: its length, and then its bytes.</summary>
     private byte[] EncodeName()
     {
-        var bytes = new byte[sizeof(int) + MaxName];
+        var bytes = new byte[sizeof(int) + MaxNameLength];
         var nameLength = Encoding.UTF8.GetBytes(name, bytes.AsSpan(sizeof(int)));
         MemoryMarshal.Write(bytes, in nameLength);
         return bytes;

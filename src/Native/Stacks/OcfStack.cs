@@ -6,12 +6,12 @@ using Ocf.Nodes;
 namespace Ocf.Native;
 
 /// <summary>Provides membership and process groups from an Ocf node.</summary>
-internal sealed class OcfStack(Cluster cluster) : IStack
+internal sealed class OcfStack(Cluster cluster) : IClusterStack
 {
     /// <summary>
     /// Limits the unanswered sends, because one that has timed out keeps its message in memory until the node answers.
     /// </summary>
-    private const int MaxOpenSends = 32;
+    private const int MaxPendingSends = 32;
 
     /// <summary>
     /// The status is read only for the node numbers. The local node knows them, so it need not wait for other members.
@@ -22,15 +22,15 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     {
         var ids = new Dictionary<string, uint>();
         IReadOnlyList<MemberTold> previous = [];
-        await foreach (var view in ReadAsync(cancellation))
+        await foreach (var view in ReadMembershipAsync(cancellation))
         {
             // Reread the ids after a join, because the node may be new, or have been added again under another number.
             var hasNewMember = view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any();
             if (ids.Count == 0 || hasNewMember)
                 foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, explain: null, cancellation)).Nodes)
-                    ids[node.Name] = IdOf(node.Number);
+                    ids[node.Name] = ToNodeId(node.Number);
             previous = view.Members;
-            var founderId = IdOf(ViewId.FromPacked(view.View).Founder.Index);
+            var founderId = ToNodeId(ViewId.FromPacked(view.View).Founder.Index);
             yield return new NodeView(
                 view.View, founderId, ids[view.Node], view.IsQuorate,
                 [.. view.Members.Select(member => new ViewNode(ids[member.Name], member.Name, member.Incarnation))]);
@@ -38,54 +38,56 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     }
 
     public IAsyncEnumerable<bool> WatchQuorumAsync(CancellationToken cancellation) =>
-        ReadAsync(cancellation).Select(view => view.IsQuorate);
+        ReadMembershipAsync(cancellation).Select(view => view.IsQuorate);
 
     public async Task RunMemberAsync(
         string name, bool isPrimaryOnly, IGroupListener listener, CancellationToken cancellation)
     {
         var options = new GroupOptions { IsPrimaryOnly = isPrimaryOnly };
         await using var group = await cluster.JoinAsync(name, options, cancellation);
-        var room = new SemaphoreSlim(MaxOpenSends);
-        listener.OnConnected(async (content, how, limit) =>
+        var sendSlots = new SemaphoreSlim(MaxPendingSends);
+        listener.OnConnected(async (content, delivery, sendCancellation) =>
         {
-            await room.WaitAsync(limit);
-            var sending = group.SendAsync(content, how);
-            _ = sending.ContinueWith(_ => room.Release(), TaskContinuationOptions.ExecuteSynchronously);
-            await sending.WaitAsync(limit);
+            await sendSlots.WaitAsync(sendCancellation);
+            var sending = group.SendAsync(content, delivery);
+            _ = sending.ContinueWith(_ => sendSlots.Release(), TaskContinuationOptions.ExecuteSynchronously);
+            await sending.WaitAsync(sendCancellation);
         });
         var isMember = false;
-        await foreach (var next in group.ReadAsync(cancellation))
+        await foreach (var groupEvent in group.ReadAsync(cancellation))
         {
-            if (next is GroupMessage message && isMember)
-                listener.OnMessage(PeerOf(message.Call, message.Sender), message.Content);
-            if (next is not GroupMembers change || change.Joined.Count + change.Gone.Count == 0) continue;
+            if (groupEvent is GroupMessage message && isMember)
+                listener.OnMessage(ToPeer(message.Call, message.Sender), message.Content);
+            if (groupEvent is not GroupMembers change || change.Joined.Count + change.Gone.Count == 0) continue;
             // The first events list the existing members as joined. Leave them out, as Corosync does.
             var joined = isMember ? change.Joined : change.Joined.Except(change.Met);
             isMember |= change.Joined.Contains(group.Own);
             if (isMember)
                 listener.OnMembers(
-                    [.. change.Members.Select(member => PeerOf(member.Call, member))],
-                    [.. joined.Select(member => PeerOf(member.Call, member))],
-                    [.. change.Gone.Select(gone => PeerOf(gone.Member.Call, gone.Member).Gone(gone.Because))]);
+                    [.. change.Members.Select(member => ToPeer(member.Call, member))],
+                    [.. joined.Select(member => ToPeer(member.Call, member))],
+                    [.. change.Gone
+                        .Select(gone => ToPeer(gone.Member.Call, gone.Member).WithDepartureReason(gone.Because))]);
         }
 
-        GroupPeer PeerOf(Groups.ProgramCall call, GroupMember? member)
+        GroupPeer ToPeer(Groups.ProgramCall call, GroupMember? member)
         {
             var isSelf = call == group.Own?.Call;
-            return new(IdOf(call.Node.Index), member?.Process?.Id ?? 0, call.Number, isSelf ? 1 : 0);
+            return new(ToNodeId(call.Node.Index), member?.Process?.Id ?? 0, call.Number, isSelf ? 1 : 0);
         }
     }
 
-    private async IAsyncEnumerable<MembershipTold> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    private async IAsyncEnumerable<MembershipTold> ReadMembershipAsync(
+        [EnumeratorCancellation] CancellationToken cancellation)
     {
         // Use a raw connection, because the .NET client's watch would reconnect and so hide a gap.
         using var connection = await cluster.ConnectAsync(cancellation);
-        await LastingConnection.WatchAsync(connection, cancellation);
+        await ConnectionKeepAlive.StartMembershipWatchAsync(connection, cancellation);
         while (await connection.ReadAnyAsync(cancellation) is { } answer)
         {
             // Skip the answer to the request that only keeps the connection open.
-            if (answer.Call > LastingConnection.WatchCall) continue;
-            if (Connection.Accept(answer)?.Answer is not MembershipTold view) break;
+            if (answer.Call > ConnectionKeepAlive.WatchCall) continue;
+            if (Connection.EnsureAccepted(answer)?.Answer is not MembershipTold view) break;
             yield return view;
         }
 
@@ -95,5 +97,5 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     /// <summary>
     /// Returns the id for a node number. It is one higher, as in alerts, because Corosync has no node 0.
     /// </summary>
-    private static uint IdOf(int number) => (uint)number + 1;
+    private static uint ToNodeId(int number) => (uint)number + 1;
 }

@@ -6,26 +6,26 @@ namespace Ocf.Pacemaker;
 internal sealed partial class BoothFile
 {
     /// <summary>The name of the pseudo ticket whose options apply to all tickets that follow it.</summary>
-    private const string Defaults = "__defaults__";
+    private const string DefaultsTicketName = "__defaults__";
 
     public BoothFile(string text)
     {
         var defaults = new List<BoothSetting>();
         // An option belongs to the last ticket before it. Before the first ticket, it is global.
-        var current = Others;
+        var currentOptions = GlobalSettings;
         var linesWithoutComments = text.Split('\n').Select(each => each.Split('#')[0].Trim());
         foreach (var (index, line) in linesWithoutComments.Index())
         {
             if (line == "") continue;
-            var parts = Setting().Match(line).Groups;
+            var parts = SettingPattern().Match(line).Groups;
             var setting = new BoothSetting(Key: parts[1].Value, Value: parts[2].Value.Trim('"'), Line: index + 1);
             if (setting.Key is "site" or "arbitrator") Members.Add(setting);
-            else if (setting.Key != "ticket") current.Add(setting);
-            else if (setting.Value == Defaults) current = defaults;
+            else if (setting.Key != "ticket") currentOptions.Add(setting);
+            else if (setting.Value == DefaultsTicketName) currentOptions = defaults;
             else
             {
-                current = [.. defaults];
-                Tickets.Add((setting, current));
+                currentOptions = [.. defaults];
+                Tickets.Add((setting, currentOptions));
             }
         }
     }
@@ -39,11 +39,11 @@ internal sealed partial class BoothFile
     public List<(BoothSetting Name, List<BoothSetting> Options)> Tickets { get; } = [];
 
     /// <summary>The other settings before the first ticket.</summary>
-    public List<BoothSetting> Others { get; } = [];
+    public List<BoothSetting> GlobalSettings { get; } = [];
 
     /// <summary>Matches <c>key = value</c>, and captures both.</summary>
     [GeneratedRegex(@"^([\w-]+)\s*=\s*(.*)")]
-    private static partial Regex Setting();
+    private static partial Regex SettingPattern();
 }
 
 /// <summary>One line of a <c>booth.conf</c>.</summary>

@@ -17,7 +17,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     private ClusterConfiguration _cluster = cluster;
 
     /// <summary>Returns the imported cluster with the tickets of the <c>booth.conf</c> whose text is given.</summary>
-    public static ImportedCluster Into(ImportedCluster imported, string path, string text)
+    public static ImportedCluster AddTicketsTo(ImportedCluster imported, string path, string text)
     {
         var import = new BoothImport(path, new BoothFile(text), imported.Cluster);
         import.AddTickets();
@@ -26,70 +26,73 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
 
     private void AddTickets()
     {
-        file.Others.ForEach(LeaveOut);
-        var members = file.Members.Where(each => AddressText.IsHost(each.Value)).DistinctBy(it => it.Value).ToList();
+        file.GlobalSettings.ForEach(ReportIgnored);
+        var members =
+            file.Members.Where(each => AddressText.IsHost(each.Value)).DistinctBy(member => member.Value).ToList();
         foreach (var each in file.Members.Except(members))
-            Remark(each, Quorum, $"this {each.Key} is left out: it is listed twice, or is no address");
+            AddRemark(each, Quorum, $"this {each.Key} is left out: it is listed twice, or is no address");
         var sites = members.FindAll(each => each.Key == "site");
         if (sites.Count is < 2 or > ArbitratedTicket.MaxSites || file.Tickets.Count == 0)
         {
-            Remark(
+            AddRemark(
                 setting: null,
                 Quorum,
                 $"Booth is left out: it needs a ticket, and 2 to {ArbitratedTicket.MaxSites} sites");
             return;
         }
 
-        var names = NamesOf(sites);
-        var arbiters = ArbitersOf(members);
+        var names = NameSites(sites);
+        var arbiters = ChooseArbiters(members);
         foreach (var (name, options) in file.Tickets)
         {
             // The times are filled in from the ticket's options.
             var ticket = new ArbitratedTicket(
                 name.Value, names, arbiters, Expire: default, AcquireAfter: default, RenewalFreq: default);
-            Add(ticket, name, options);
+            AddTicket(ticket, name, options);
         }
 
         foreach (var each in _cluster.Resources.Where(each => each.Agent == "ocf:pacemaker:booth-site"))
-            Remark(sites[0], Setup, $"arbiters take the place of Booth: remove the resource {each.Id} and its address");
+            AddRemark(
+                sites[0], Setup, $"arbiters take the place of Booth: remove the resource {each.Id} and its address");
     }
 
     /// <summary>
     /// Returns a name for each site. Booth identifies a site by an address, so the local site is the one whose address
     /// belongs to a resource or node of this cluster.
     /// </summary>
-    private List<string> NamesOf(List<BoothSetting> sites)
+    private List<string> NameSites(List<BoothSetting> sites)
     {
         var resourceAddresses = _cluster.Resources.SelectMany(each => each.Parameters)
             .Where(each => each.Key == "ip").Select(each => each.Value);
         var addresses = resourceAddresses.Concat(_cluster.Nodes.Select(node => node.Address)).ToHashSet();
-        var own = sites.Find(each => addresses.Contains(each.Value));
-        if (own is null)
+        var localSite = sites.Find(each => addresses.Contains(each.Value));
+        if (localSite is null)
         {
-            own = sites[0];
-            Remark(own, Setup, $"this cluster is taken to be the site {own.Value}: check that");
+            localSite = sites[0];
+            AddRemark(localSite, Setup, $"this cluster is taken to be the site {localSite.Value}: check that");
         }
 
-        foreach (var each in sites.Except([own]))
-            Remark(each, Setup, $"replace {NameOf(each)} under 'sites' with the name of that site's cluster");
+        foreach (var each in sites.Except([localSite]))
+            AddRemark(each, Setup, $"replace {NameOf(each)} under 'sites' with the name of that site's cluster");
         return sites.ConvertAll(NameOf);
 
-        string NameOf(BoothSetting site) => site == own ? _cluster.Name : PlainName.Of($"site-{site.Value}");
+        string NameOf(BoothSetting site) =>
+            site == localSite ? _cluster.Name : NameSanitizer.Sanitize($"site-{site.Value}");
     }
 
     /// <summary>
     /// Chooses an odd number of arbiters from Booth's arbitrators and sites. Sites are included because they vote in
     /// Booth; with the arbitrator alone, its loss would stop all sites.
     /// </summary>
-    private List<ArbiterAddress> ArbitersOf(List<BoothSetting> members)
+    private List<ArbiterAddress> ChooseArbiters(List<BoothSetting> members)
     {
         var largestOddCount = members.Count % 2 == 1 ? members.Count : members.Count - 1;
         // False sorts first, so arbitrators are preferred to sites.
         var voters = members.OrderBy(each => each.Key == "site").Take(Math.Min(MaxArbiters, largestOddCount)).ToList();
         foreach (var each in members.Except(voters))
-            Remark(each, Quorum, $"{each.Value} has no vote here: a ticket has 1, 3 or 5 arbiters");
+            AddRemark(each, Quorum, $"{each.Value} has no vote here: a ticket has 1, 3 or 5 arbiters");
         foreach (var each in voters)
-            Remark(each, Setup, each.Key == "site"
+            AddRemark(each, Setup, each.Key == "site"
                 ? $"a site votes through an arbiter here: run 'ocf arbiter run' on a machine at {each.Value}'s site, "
                     + "and enter its fixed address and its 'fingerprint'"
                 : $"run 'ocf arbiter run' on {each.Value}, let it admit each site, and replace its 'fingerprint'");
@@ -101,62 +104,66 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     /// Adds a ticket with the times from its options, each raised to the minimum that Ocf needs. Whatever is changed or
     /// left out gets a remark.
     /// </summary>
-    private void Add(ArbitratedTicket ticket, BoothSetting name, List<BoothSetting> options)
+    private void AddTicket(ArbitratedTicket ticket, BoothSetting name, List<BoothSetting> options)
     {
         if (options.FindLast(each => each.Key == "mode")?.Value is "manual" or "MANUAL")
         {
-            Remark(name, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
+            AddRemark(name, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
             return;
         }
 
-        options.FindAll(each => each.Key is not ("expire" or "acquire-after" or "renewal-freq")).ForEach(LeaveOut);
+        options.FindAll(each => each.Key is not ("expire" or "acquire-after" or "renewal-freq")).ForEach(ReportIgnored);
         var next = _cluster with
         {
-            Tickets = [.. _cluster.Tickets.Select(each => CannotKeep(each) ? each with { LossPolicy = "stop" } : each)],
+            Tickets = [.. _cluster.Tickets
+                .Select(each => HasUnsupportedLossPolicy(each) ? each with { LossPolicy = "stop" } : each)],
         };
-        var second = TimeSpan.FromSeconds(1);
-        var handover = 2 * (next.Timing.Token + next.Timing.Consensus);
+        var oneSecond = TimeSpan.FromSeconds(1);
+        var handoverTime = 2 * (next.Timing.Token + next.Timing.Consensus);
         // The default of 'renewal-freq' is half of 'expire' as written, and the minimum of 'expire' depends on it in
         // turn. So 'expire' is read twice, first without a minimum.
-        var given = Time("expire", DefaultExpire, least: default, why: "");
-        var renewal = Time("renewal-freq", given / 2, second, "that is the least");
-        var expire = Time("expire", DefaultExpire, renewal + handover, "a lease must outlast a change of coordinator");
+        var writtenExpire = ReadTime("expire", DefaultExpire, minimum: default, reason: "");
+        var renewal = ReadTime("renewal-freq", writtenExpire / 2, oneSecond, "that is the least");
+        var expire =
+            ReadTime("expire", DefaultExpire, renewal + handoverTime, "a lease must outlast a change of coordinator");
         ticket = ticket with { Expire = expire, RenewalFreq = renewal };
-        if (ObstacleTo(ticket) is { } obstacle)
+        if (FindObstacle(ticket) is { } obstacle)
         {
-            Remark(name, Quorum, $"the arbitration of {ticket.Id} is left out: {obstacle}");
+            AddRemark(name, Quorum, $"the arbitration of {ticket.Id} is left out: {obstacle}");
             return;
         }
 
-        foreach (var each in _cluster.Tickets.Where(CannotKeep))
-            Remark(name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
-        var wait = Time(
-            "acquire-after", otherwise: default, TicketsText.LeastAcquireAfter(ticket, next).Time,
+        foreach (var each in _cluster.Tickets.Where(HasUnsupportedLossPolicy))
+            AddRemark(
+                name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
+        var acquireAfter = ReadTime(
+            "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, next).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
-        _cluster = next with { ArbitratedTickets = [.. next.ArbitratedTickets, ticket with { AcquireAfter = wait }] };
+        _cluster =
+            next with { ArbitratedTickets = [.. next.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
 
-        bool CannotKeep(TicketConstraint each) =>
+        bool HasUnsupportedLossPolicy(TicketConstraint each) =>
             each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
 
         // Returns the time of an option, or the default if it is missing or invalid, but at least the minimum.
-        TimeSpan Time(string key, TimeSpan otherwise, TimeSpan least, string why)
+        TimeSpan ReadTime(string key, TimeSpan defaultValue, TimeSpan minimum, string reason)
         {
             var setting = options.FindLast(each => each.Key == key);
-            var time = setting is null ? otherwise : CibValue.Time(setting.Value) ?? TimeSpan.MaxValue;
+            var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
             if (time > ArbitratedTicket.MaxTime)
             {
-                Remark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
-                time = otherwise;
+                AddRemark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
+                time = defaultValue;
             }
 
-            if (time >= least) return time;
-            Remark(setting ?? name, Operation, $"{key} of {name.Value} became {TimeText.Write(least)}: {why}");
-            return least;
+            if (time >= minimum) return time;
+            AddRemark(setting ?? name, Operation, $"{key} of {name.Value} became {TimeText.Write(minimum)}: {reason}");
+            return minimum;
         }
     }
 
     /// <summary>Returns why the ticket cannot be arbitrated, or null if it can.</summary>
-    private string? ObstacleTo(ArbitratedTicket ticket)
+    private string? FindObstacle(ArbitratedTicket ticket)
     {
         if (_cluster.FindArbitrated(ticket.Id) is not null) return "an earlier line defines that ticket";
         if (_cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount)
@@ -166,9 +173,9 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         return Names.Check(ticket.Id, "ticket's name");
     }
 
-    private void LeaveOut(BoothSetting setting)
+    private void ReportIgnored(BoothSetting setting)
     {
-        var (impact, why) = setting.Key switch
+        var (impact, reason) = setting.Key switch
         {
             "" => (Quorum, "it is no setting"),
             "authfile" or "enable-authfile" or "maxtimeskew" => (Cosmetic, "arbiters use TLS"),
@@ -181,9 +188,9 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
                 + "resources of a ticket hands it over"),
             _ => (ImportImpact.Placement, "Ocf has none like it"),
         };
-        Remark(setting, impact, $"{(setting.Key == "" ? "this line" : setting.Key)} is left out: {why}");
+        AddRemark(setting, impact, $"{(setting.Key == "" ? "this line" : setting.Key)} is left out: {reason}");
     }
 
-    private void Remark(BoothSetting? setting, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark(path, setting?.Line ?? 1, what) { Impact = impact });
+    private void AddRemark(BoothSetting? setting, ImportImpact impact, string message) =>
+        _remarks.Add(new ImportRemark(path, setting?.Line ?? 1, message) { Impact = impact });
 }

@@ -73,7 +73,8 @@ public static class ClusterDoctor
         // Run CibReader first, because it enforces limits on the input and XElement does not.
         var input = CibReader.ReadTree(cib.Text, now: 0).Input;
         var root = XElement.Parse(cib.Text, LoadOptions.SetLineInfo);
-        var corosyncFile = corosync is { } other ? new CorosyncFile(other.Name, other.Text) : null;
+        var corosyncFile =
+            corosync is { } corosyncSource ? new CorosyncFile(corosyncSource.Name, corosyncSource.Text) : null;
         var files = new ClusterFiles(root, corosyncFile, tools);
         var model = new ClusterModel(input) { Tools = tools, NodeAddresses = [.. files.Corosync?.NodeAddresses ?? []] };
         var places = new CibPlaces(files, input);
@@ -113,7 +114,7 @@ public static class ClusterDoctor
     private static bool RepeatsFirstInstance(MistakeSite site, ClusterConfiguration cluster)
     {
         if (site is not { Constraint: null, Resource: { } resource }) return false;
-        var group = cluster.FindGroupWith(resource.Id);
-        return group >= 0 && cluster.Groups[group].Instance is { Number: > 0 };
+        var groupIndex = cluster.FindGroupWith(resource.Id);
+        return groupIndex >= 0 && cluster.Groups[groupIndex].Instance is { Number: > 0 };
     }
 }

@@ -9,32 +9,32 @@ namespace Ocf.Pacemaker;
 internal static partial class CibadminCommand
 {
     /// <summary>Whether the script calls cibadmin, outside a comment, to create an object from inline XML.</summary>
-    public static bool OccursIn(string text) => Creation().IsMatch(text);
+    public static bool OccursIn(string text) => CreateCallPattern().IsMatch(text);
 
     public static bool IsQuery(List<CibWord> words) => words.Exists(word => word.Is("--query", "-Q", "-Ql"));
 
     /// <summary>Converts a <c>cibadmin --create</c> call into an <c>xml</c> statement.</summary>
-    /// <param name="document">The here-document on its standard input.</param>
+    /// <param name="hereDocument">The here-document on its standard input.</param>
     /// <exception cref="CibFault">The command does something else, or its XML is in another file.</exception>
-    public static CibStatement ToStatement(List<CibWord> words, CibWord? document)
+    public static CibStatement ToStatement(List<CibWord> words, CibWord? hereDocument)
     {
-        var xml = FindXml(words, document);
+        var xml = FindXml(words, hereDocument);
         if (xml is null || !words.Exists(word => word.Is("--create", "-C")))
             throw words[0].Fault(
                 "of cibadmin, Ocf reads only --create with --xml-text or a here-document; use the output of "
                 + "'cibadmin --query' instead");
         var lines =
-            from line in Paste.Lines(xml.Text).Index()
+            from line in PastedText.Lines(xml.Text).Index()
             where !string.IsNullOrWhiteSpace(line.Item)
-            select new CibWord(line.Item.Trim(), xml.Line + line.Index, Column: 1, Unquoted: 0);
-        return new CibStatement([words[0].With("xml"), .. lines]);
+            select new CibWord(line.Item.Trim(), xml.Line + line.Index, Column: 1, UnquotedLength: 0);
+        return new CibStatement([words[0].WithText("xml"), .. lines]);
     }
 
     /// <summary>Returns the XML that the call passes on standard input or as an argument, or null.</summary>
-    private static CibWord? FindXml(List<CibWord> words, CibWord? document)
+    private static CibWord? FindXml(List<CibWord> words, CibWord? hereDocument)
     {
-        if (words.Exists(word => word.Is("--xml-pipe", "-p"))) return document;
-        if (words.Find(word => word.Name == "--xml-text" && word.IsPair) is { } pair) return pair.With(pair.Value);
+        if (words.Exists(word => word.Is("--xml-pipe", "-p"))) return hereDocument;
+        if (words.Find(word => word.Name == "--xml-text" && word.IsPair) is { } pair) return pair.WithText(pair.Value);
         return words.SkipWhile(word => !word.Is("--xml-text", "-X")).ElementAtOrDefault(1);
     }
 
@@ -42,5 +42,5 @@ internal static partial class CibadminCommand
     [GeneratedRegex(
         @"^(?![ \t]*#)(?=.*\bcibadmin )(?=.* (--create|-C)\b).* (--xml-pipe|--xml-text|-p|-X)\b",
         RegexOptions.Multiline)]
-    private static partial Regex Creation();
+    private static partial Regex CreateCallPattern();
 }

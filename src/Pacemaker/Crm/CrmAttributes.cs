@@ -19,7 +19,7 @@ internal static class CrmAttributes
     /// Parses a description, or a list that begins with one of the keywords, into the parent. Returns false if neither
     /// comes next.
     /// </summary>
-    public static bool ParseList(this CibStatement words, XElement parent, params string[] keywords)
+    public static bool TryParseList(this CibStatement words, XElement parent, params string[] keywords)
     {
         if (words.TakePair("description") is { } description)
         {
@@ -34,26 +34,26 @@ internal static class CrmAttributes
             "utilization" => "utilization",
             _ => "instance_attributes",
         };
-        parent.Add(words.Fill(keyword.Element(setName)));
+        parent.Add(words.ParseSetContent(keyword.Element(setName)));
         return true;
     }
 
     /// <summary>Parses all consecutive lists into the parent, and returns the parent.</summary>
     public static XElement ParseLists(this CibStatement words, XElement parent, params string[] keywords)
     {
-        while (words.ParseList(parent, keywords)) continue;
+        while (words.TryParseList(parent, keywords)) continue;
         return parent;
     }
 
     /// <summary>Parses the content of a list into the attribute set, and returns the set.</summary>
-    public static XElement Fill(this CibStatement words, XElement set)
+    public static XElement ParseSetContent(this CibStatement words, XElement set)
     {
         words.ParseOptions(set, "$id", "$id-ref");
         // A reference to another set has no content of its own.
         if (set.Attribute("id-ref") is not null) return set;
         set.SetAttributeValue("score", words.TakeScore());
         words.ParseRules(set);
-        while (words.TakeIf(IsListItem) is { } pair) set.Add(Pair(pair));
+        while (words.TakeIf(IsListItem) is { } pair) set.Add(ToNvpair(pair));
         return set;
     }
 
@@ -63,7 +63,7 @@ internal static class CrmAttributes
     /// Converts <c>NAME=VALUE</c> to an <c>nvpair</c>. Also accepts <c>$ID:NAME=VALUE</c>, which gives the pair an id,
     /// and <c>@ID:NAME</c>, which refers to such a pair.
     /// </summary>
-    public static XElement Pair(CibWord word)
+    public static XElement ToNvpair(CibWord word)
     {
         var value = word.IsPair ? word.Value : null;
         var parts = word.Name.TrimStart('$', '@').Split(':', 2);

@@ -20,12 +20,12 @@ internal static partial class CrmConstraints
     /// Parses <c>location ID TARGET SCORE: NODE</c> or <c>location ID TARGET rule ...</c>. The target is a resource,
     /// a <c>/pattern/</c>, or resource sets in braces.
     /// </summary>
-    public static XElement Location(CibStatement words)
+    public static XElement ParseLocation(CibStatement words)
     {
-        var location = words.Begin("rsc_location");
+        var location = words.BeginElement("rsc_location");
         if (words.TakeKeyword("{") is not null)
         {
-            AddSets(location, TakeResources(words, location), "role");
+            AddSets(location, ReadResourceWords(words, location), "role");
             if (words.TakeKeyword("}") is null) throw words.Expected("'}'");
         }
         else if (words.TakeIf(word => word.Text is ['/', _, .., '/']) is { } pattern)
@@ -40,23 +40,23 @@ internal static partial class CrmConstraints
         return words.ParseOptions(location, "role", "resource-discovery");
     }
 
-    public static XElement Colocation(CibStatement words)
+    public static XElement ParseColocation(CibStatement words)
     {
-        var colocation = words.Begin("rsc_colocation");
+        var colocation = words.BeginElement("rsc_colocation");
         colocation.SetAttributeValue("score", words.TakeScore() ?? throw words.Expected("a score such as inf:"));
-        return WithResources(words, colocation, "role", "rsc", "with-rsc");
+        return ParseResources(words, colocation, "role", "rsc", "with-rsc");
     }
 
-    public static XElement Order(CibStatement words)
+    public static XElement ParseOrder(CibStatement words)
     {
-        var order = words.Begin("rsc_order");
+        var order = words.BeginElement("rsc_order");
         if (words.TakeLabel() is { } label)
         {
             // The label is a kind or a score. A score that is equivalent to a kind is written as that kind.
-            var score = CrmRules.ScoreOf(label);
+            var score = CrmRules.ParseScore(label);
             var kind = score switch
             {
-                null => OneOf(Kinds, label.Name, label),
+                null => RequireOneOf(Kinds, label.Name, label),
                 "INFINITY" => "Mandatory",
                 "0" => "Optional",
                 _ => null,
@@ -64,33 +64,33 @@ internal static partial class CrmConstraints
             order.SetAttributeValue(kind is null ? "score" : "kind", kind ?? score);
         }
 
-        return WithResources(words, order, "action", "first", "then");
+        return ParseResources(words, order, "action", "first", "then");
     }
 
-    public static XElement Ticket(CibStatement words)
+    public static XElement ParseTicket(CibStatement words)
     {
-        var ticket = words.Begin("rsc_ticket");
+        var ticket = words.BeginElement("rsc_ticket");
         ticket.SetAttributeValue("ticket", words.TakeLabel()?.Name ?? throw words.Expected("a ticket and a colon"));
-        return WithResources(words, ticket, "role", "rsc");
+        return ParseResources(words, ticket, "role", "rsc");
     }
 
     /// <summary>Parses the resources of a constraint, either as plain attributes or as resource sets.</summary>
     /// <param name="qualifier">What may follow a resource after a colon: <c>role</c> or <c>action</c>.</param>
-    /// <param name="sides">The attributes that name the resources if there are no sets.</param>
-    private static XElement WithResources(
-        CibStatement words, XElement constraint, string qualifier, params string[] sides)
+    /// <param name="resourceAttributes">The attributes that name the resources if there are no sets.</param>
+    private static XElement ParseResources(
+        CibStatement words, XElement constraint, string qualifier, params string[] resourceAttributes)
     {
-        var named = TakeResources(words, constraint);
-        if (named.Count < sides.Length) throw words.Expected("a resource");
-        var usesSets = named.Count > sides.Length
-            || named.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark));
-        if (usesSets) AddSets(constraint, named, qualifier);
+        var resourceWords = ReadResourceWords(words, constraint);
+        if (resourceWords.Count < resourceAttributes.Length) throw words.Expected("a resource");
+        var usesSets = resourceWords.Count > resourceAttributes.Length
+            || resourceWords.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark));
+        if (usesSets) AddSets(constraint, resourceWords, qualifier);
         else
-            foreach (var (side, word) in sides.Zip(named))
+            foreach (var (attribute, word) in resourceAttributes.Zip(resourceWords))
             {
-                var (id, value) = Split(word, qualifier);
-                constraint.SetAttributeValue(side, id);
-                constraint.SetAttributeValue($"{side}-{qualifier}", value);
+                var (id, value) = SplitQualifier(word, qualifier);
+                constraint.SetAttributeValue(attribute, id);
+                constraint.SetAttributeValue($"{attribute}-{qualifier}", value);
             }
 
         return constraint;
@@ -100,35 +100,35 @@ internal static partial class CrmConstraints
     /// Consumes and returns the resources, brackets and set options. Any other name-value pair is set on the
     /// constraint.
     /// </summary>
-    private static List<CibWord> TakeResources(CibStatement words, XElement constraint)
+    private static List<CibWord> ReadResourceWords(CibStatement words, XElement constraint)
     {
-        var named = new List<CibWord>();
+        var resourceWords = new List<CibWord>();
         while (words.TakeIf(word => !word.Is("}")) is { } word)
             if (word is { IsPair: true, Name: not ("sequential" or "require-all") }) word.SetOn(constraint);
             else
-                named.AddRange(Parts().Matches(word.Text)
+                resourceWords.AddRange(ResourceTokenPattern().Matches(word.Text)
                     .Select(part => new CibWord(part.Value, word.Line, word.Column + part.Index, int.MaxValue)));
-        return named;
+        return resourceWords;
     }
 
     /// <summary>
     /// Groups the words into resource sets. A bracket begins or ends a set, and so does a change of the role or action.
     /// Either kind of bracket means <c>sequential=false</c>, and a square one also means <c>require-all=false</c>.
     /// </summary>
-    private static void AddSets(XElement constraint, List<CibWord> named, string qualifier)
+    private static void AddSets(XElement constraint, List<CibWord> resourceWords, string qualifier)
     {
-        var open = default(CibWord);
+        var openBracket = default(CibWord);
         var set = default(XElement);
-        foreach (var word in named.Where(each => !each.Is(SetMark)))
+        foreach (var word in resourceWords.Where(each => !each.Is(SetMark)))
         {
-            if (word.Is("(", "[") && open is null)
+            if (word.Is("(", "[") && openBracket is null)
             {
-                open = word;
+                openBracket = word;
                 set = null;
             }
-            else if (set is not null && (open?.Text, word.Text) is ("(", ")") or ("[", "]"))
+            else if (set is not null && (openBracket?.Text, word.Text) is ("(", ")") or ("[", "]"))
             {
-                open = null;
+                openBracket = null;
                 set = null;
             }
             else if (word.IsPair && set is not null)
@@ -137,15 +137,15 @@ internal static partial class CrmConstraints
                 set.SetAttributeValue(word.Name, word.Value == "true" ? null : word.Value);
             }
             else if (word.IsPair || word.Is("(", "[", ")", "]"))
-                throw word.Fault($"expected a resource, not {word.Shown}");
+                throw word.Fault($"expected a resource, not {word.DisplayText}");
             else
             {
-                var (id, value) = Split(word, qualifier);
+                var (id, value) = SplitQualifier(word, qualifier);
                 if (set is null || set.Attribute(qualifier)?.Value != value)
                 {
                     set = word.Element(
-                        "resource_set", (qualifier, value), ("sequential", open is null ? null : "false"),
-                        ("require-all", open?.Text == "[" ? "false" : null));
+                        "resource_set", (qualifier, value), ("sequential", openBracket is null ? null : "false"),
+                        ("require-all", openBracket?.Text == "[" ? "false" : null));
                     constraint.Add(set);
                 }
 
@@ -153,23 +153,23 @@ internal static partial class CrmConstraints
             }
         }
 
-        if (open is not null) throw open.Fault("this bracket is not closed");
+        if (openBracket is not null) throw openBracket.Fault("this bracket is not closed");
     }
 
     /// <summary>Splits <c>ID[:ROLE]</c> or <c>ID[:ACTION]</c> into its parts.</summary>
-    private static (string Id, string? Qualifier) Split(CibWord word, string qualifier) =>
+    private static (string Id, string? Qualifier) SplitQualifier(CibWord word, string qualifier) =>
         word.Text.Split(':', 2) is [var id, var value]
-            ? (id, OneOf(qualifier == "role" ? Roles : Actions, value, word))
+            ? (id, RequireOneOf(qualifier == "role" ? Roles : Actions, value, word))
             : (word.Text, null);
 
-    private static string OneOf(string[] known, string text, CibWord word) =>
-        known.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
-        ?? throw word.Fault($"expected one of {string.Join(", ", known)} in {word.Shown}");
+    private static string RequireOneOf(string[] allowed, string text, CibWord word) =>
+        allowed.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
+        ?? throw word.Fault($"expected one of {string.Join(", ", allowed)} in {word.DisplayText}");
 
     /// <summary>
     /// Splits a word such as <c>(a</c> into brackets and names, because a bracket needs no blank around it. The set
     /// options <c>sequential=…</c> and <c>require-all=…</c> stay in one token.
     /// </summary>
     [GeneratedRegex(@"[()\[\]]|[^()\[\]=]+((?<=^(sequential|require-all))=\w*)?|=")]
-    private static partial Regex Parts();
+    private static partial Regex ResourceTokenPattern();
 }

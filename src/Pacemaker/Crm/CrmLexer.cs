@@ -11,37 +11,37 @@ namespace Ocf.Pacemaker;
 /// <param name="firstLine">The line number at which the text begins in its file.</param>
 internal sealed partial class CrmLexer(string text, int firstLine = 1)
 {
-    private readonly string[] _lines = Paste.Lines(text);
-    private int _line;
-    private int _at;
+    private readonly string[] _lines = PastedText.Lines(text);
+    private int _lineIndex;
+    private int _position;
 
     /// <summary>The lines without their prompts, used to detect the format.</summary>
-    public IEnumerable<string> Commands => _lines.Select(line => line[Prompt().Match(line).Length..]);
+    public IEnumerable<string> LinesWithoutPrompts => _lines.Select(line => line[PromptPattern().Match(line).Length..]);
 
-    private ReadOnlySpan<char> Rest => _lines[_line].AsSpan(_at);
+    private ReadOnlySpan<char> RestOfLine => _lines[_lineIndex].AsSpan(_position);
 
     /// <summary>Whether only a backslash and blanks remain, so that the statement continues on the next line.</summary>
-    private bool IsAtContinuation => Rest is ['\\', .. var blanks] && blanks.IsWhiteSpace();
+    private bool IsAtContinuation => RestOfLine is ['\\', .. var blanks] && blanks.IsWhiteSpace();
 
     public IEnumerable<CibStatement> Read()
     {
         var words = new List<CibWord>();
-        var continues = false;
-        for (_line = 0; _line < _lines.Length; _line++)
+        var isContinued = false;
+        for (_lineIndex = 0; _lineIndex < _lines.Length; _lineIndex++)
         {
-            _at = (continues ? SecondaryPrompt() : Prompt()).Match(_lines[_line]).Length;
-            if (Rest.IsWhiteSpace() || (!continues && Noise().IsMatch(Rest))) continue;
-            if (!continues && words.Count > 0 && !Clause().IsMatch(Rest))
+            _position = (isContinued ? SecondaryPromptPattern() : PromptPattern()).Match(_lines[_lineIndex]).Length;
+            if (RestOfLine.IsWhiteSpace() || (!isContinued && IgnoredLinePattern().IsMatch(RestOfLine))) continue;
+            if (!isContinued && words.Count > 0 && !ContinuationClausePattern().IsMatch(RestOfLine))
             {
                 yield return new CibStatement(words);
                 words = [];
             }
 
-            continues = ReadLine(words);
+            isContinued = ReadLine(words);
         }
 
         if (words.Count == 0) yield break;
-        if (continues) throw words[^1].Fault("the text ends with a backslash, so its end is missing");
+        if (isContinued) throw words[^1].Fault("the text ends with a backslash, so its end is missing");
         yield return new CibStatement(words);
     }
 
@@ -52,66 +52,69 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     {
         while (true)
         {
-            _at += Rest.Length - Rest.TrimStart().Length;
+            _position += RestOfLine.Length - RestOfLine.TrimStart().Length;
             // '#' begins a comment only before a blank or the end of the line, so that #uname stays a word.
-            if (Rest is [] or ['#'] or ['#', ' ' or '\t', ..] || IsAtContinuation) return Rest.TrimEnd() is [.., '\\'];
-            words.Add(words is [{ Text: "xml" }, ..] ? ReadRaw() : ReadWord());
+            if (RestOfLine is [] or ['#'] or ['#', ' ' or '\t', ..] || IsAtContinuation)
+                return RestOfLine.TrimEnd() is [.., '\\'];
+            words.Add(words is [{ Text: "xml" }, ..] ? ReadRestOfLine() : ReadWord());
         }
     }
 
     /// <summary>Reads the rest of the line as one word, because the quotes in XML must be kept.</summary>
-    private CibWord ReadRaw()
+    private CibWord ReadRestOfLine()
     {
-        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + firstLine, _at + 1, Unquoted: 0);
-        _at += Math.Max(1, word.Text.Length);
+        var word = new CibWord(
+            RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLine, _position + 1, UnquotedLength: 0);
+        _position += Math.Max(1, word.Text.Length);
         return word;
     }
 
     private CibWord ReadWord()
     {
         var word = new StringBuilder();
-        var line = _line + firstLine;
-        var column = _at + 1;
-        var unquoted = int.MaxValue;
-        while (Rest is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
+        var line = _lineIndex + firstLine;
+        var column = _position + 1;
+        var unquotedPrefixLength = int.MaxValue;
+        while (RestOfLine is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
         {
-            _at++;
-            if (Paste.IsTypographic(next))
-                throw new CibFault(_line + firstLine, _at, "this is a typographic quote or dash; write a plain one");
+            _position++;
+            if (PastedText.IsTypographic(next))
+                throw new CibFault(
+                    _lineIndex + firstLine, _position, "this is a typographic quote or dash; write a plain one");
             if (next is '"' or '\'')
             {
-                unquoted = Math.Min(unquoted, word.Length);
+                unquotedPrefixLength = Math.Min(unquotedPrefixLength, word.Length);
                 ReadQuoted(word, next);
             }
             else
             {
-                var isEscape = next == '\\' && Rest is [' ' or '"' or '\'', ..];
+                var isEscape = next == '\\' && RestOfLine is [' ' or '"' or '\'', ..];
                 word.Append(isEscape ? ReadChar() : next);
             }
         }
 
-        return new CibWord(word.ToString(), line, column, unquoted);
+        return new CibWord(word.ToString(), line, column, unquotedPrefixLength);
     }
 
-    private char ReadChar() => _lines[_line][_at++];
+    private char ReadChar() => _lines[_lineIndex][_position++];
 
     /// <summary>Appends the text up to the closing quote. The opening quote has been consumed already.</summary>
     private void ReadQuoted(StringBuilder word, char quote)
     {
-        var line = _line + firstLine;
-        var column = _at;
-        while (Rest is [var next, ..])
+        var line = _lineIndex + firstLine;
+        var column = _position;
+        while (RestOfLine is [var next, ..])
         {
-            if (IsAtContinuation && _line + 1 < _lines.Length)
+            if (IsAtContinuation && _lineIndex + 1 < _lines.Length)
             {
-                _line++;
-                _at = 0;
+                _lineIndex++;
+                _position = 0;
                 continue;
             }
 
-            _at++;
+            _position++;
             if (next == quote) return;
-            var isEscape = quote == '"' && next == '\\' && Rest is ['"' or '\\', ..];
+            var isEscape = quote == '"' && next == '\\' && RestOfLine is ['"' or '\\', ..];
             word.Append(isEscape ? ReadChar() : next);
         }
 
@@ -122,20 +125,20 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     /// Matches a prompt, such as <c>[root@ash ~]# crm configure</c>, <c>ash:~ #</c> or <c>crm(live)configure#</c>.
     /// </summary>
     [GeneratedRegex(
-        @"^\s*((crm\([^)]*\)\w*#|" + Paste.Prompt + @")(\s+|$))?"
+        @"^\s*((crm\([^)]*\)\w*#|" + PastedText.Prompt + @")(\s+|$))?"
         + @"((sudo\s+)?crm(\s+conf\w*)?(\s+|$))?")]
-    private static partial Regex Prompt();
+    private static partial Regex PromptPattern();
 
     /// <summary>Matches the prompt that a terminal shows on a continuation line.</summary>
     [GeneratedRegex(@"^\s*>(\s|$)")]
-    private static partial Regex SecondaryPrompt();
+    private static partial Regex SecondaryPromptPattern();
 
     /// <summary>Comments, code fences, and commands and messages of the shell that configure nothing.</summary>
     [GeneratedRegex(
         @"^(#(?!uname )|```|(INFO|WARNING): |show(\s|$)|((cd )?configure|commit|verify|exit|quit|bye)\s*$)")]
-    private static partial Regex Noise();
+    private static partial Regex IgnoredLinePattern();
 
     /// <summary>Matches the start of a line that can only be the continuation of a statement.</summary>
     [GeneratedRegex(@"^((params|meta|op(erations|_params|_meta)?|utilization|attributes|rule|to)\s|[$\w.-]+=|<)")]
-    private static partial Regex Clause();
+    private static partial Regex ContinuationClausePattern();
 }

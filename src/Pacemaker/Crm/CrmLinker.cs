@@ -9,12 +9,12 @@ namespace Ocf.Pacemaker;
 internal static class CrmLinker
 {
     /// <summary>How many characters of its owner's id a generated id may repeat.</summary>
-    private const int MaxIdStem = 200;
+    private const int MaxIdPrefixLength = 200;
 
-    /// <summary>The most fencing levels that <see cref="TargetAllNodes"/> may create.</summary>
-    private const int MaxSpreadLevels = 1000;
+    /// <summary>The most fencing levels that <see cref="ExpandUntargetedLevels"/> may create.</summary>
+    private const int MaxCopiedLevels = 1000;
 
-    private static readonly string[] NeedIds =
+    private static readonly string[] ElementsNeedingIds =
     [
         "cluster_property_set", "instance_attributes", "meta_attributes", "utilization", "nvpair", "op", "rule",
         "expression", "date_expression", "date_spec", "duration", "resource_set", "fencing-level", "port-mapping",
@@ -23,33 +23,34 @@ internal static class CrmLinker
 
     public static void Link(XElement configuration)
     {
-        foreach (var resources in configuration.Elements("resources")) Nest(resources);
-        TargetAllNodes(configuration);
+        foreach (var resources in configuration.Elements("resources")) NestMembers(resources);
+        ExpandUntargetedLevels(configuration);
         AddIds(configuration);
-        Resolve(configuration);
+        ResolveReferences(configuration);
     }
 
     private static string IdOf(XElement element) => element.Attribute("id")?.Value ?? "";
 
     /// <summary>Moves each resource into the group, clone or bundle that refers to it.</summary>
-    private static void Nest(XElement resources)
+    private static void NestMembers(XElement resources)
     {
         var all = resources.Elements().ToList();
         var byId = all.ToLookup(IdOf);
         // A container that is printed as XML repeats its members, which also have statements of their own.
-        var references = all.Elements().Where(each => each.Name == CrmResources.Reference
+        var references = all.Elements().Where(each => each.Name == CrmResources.ReferenceElementName
             || (each.Name.LocalName is "primitive" or "group" && byId.Contains(IdOf(each)))).ToList();
         resources.RemoveNodes();
         foreach (var reference in references)
         {
-            var word = CibWord.Of(reference);
+            var word = CibWord.SourceOf(reference);
             var id = IdOf(reference);
-            var outer = reference.Parent?.Name.LocalName;
+            var containerKind = reference.Parent?.Name.LocalName;
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
-            if (member.Parent is { } other) throw word.Fault($"'{id}' is part of '{IdOf(other)}' already");
-            var isAllowed = (outer, $"{member.Name}")
+            if (member.Parent is { } currentContainer)
+                throw word.Fault($"'{id}' is part of '{IdOf(currentContainer)}' already");
+            var isAllowed = (containerKind, $"{member.Name}")
                 is (not "primitive", "primitive") or ("clone" or "master", "group");
-            if (!isAllowed) throw word.Fault($"a {outer} cannot contain the {member.Name} '{id}'");
+            if (!isAllowed) throw word.Fault($"a {containerKind} cannot contain the {member.Name} '{id}'");
             reference.ReplaceWith(member);
         }
 
@@ -60,12 +61,12 @@ internal static class CrmLinker
     /// Repeats each fencing level that has no target for every node. If the text has no nodes, or the copies would be
     /// too many, the level gets a pattern that matches any name instead.
     /// </summary>
-    private static void TargetAllNodes(XElement configuration)
+    private static void ExpandUntargetedLevels(XElement configuration)
     {
         var nodes = configuration.Elements("nodes").Elements().Attributes("uname").ToList();
         var levels = configuration.Elements("fencing-topology").Elements().Where(level =>
             !level.Attributes().Any(each => $"{each.Name}".StartsWith("target", StringComparison.Ordinal))).ToList();
-        if ((long)nodes.Count * levels.Count is 0 or > MaxSpreadLevels)
+        if ((long)nodes.Count * levels.Count is 0 or > MaxCopiedLevels)
         {
             levels.ForEach(level => level.SetAttributeValue("target-pattern", ".*"));
             return;
@@ -74,7 +75,7 @@ internal static class CrmLinker
         levels[0].AddBeforeSelf(
             from node in nodes
             from level in levels
-            select CibWord.Of(level).Element(
+            select CibWord.SourceOf(level).Element(
                 "fencing-level", ("target", node.Value), ("index", level.Attribute("index")?.Value),
                 ("devices", level.Attribute("devices")?.Value)));
         levels.Remove();
@@ -85,16 +86,17 @@ internal static class CrmLinker
     /// </summary>
     public static void AddIds(XElement configuration)
     {
-        var used = configuration.Descendants().Select(IdOf).ToHashSet();
-        var count = 0;
-        foreach (var element in configuration.Descendants().Where(each => NeedIds.Contains(each.Name.LocalName)))
+        var usedIds = configuration.Descendants().Select(IdOf).ToHashSet();
+        var suffix = 0;
+        foreach (var element in configuration.Descendants()
+            .Where(each => ElementsNeedingIds.Contains(each.Name.LocalName)))
         {
             if ((element.Attribute("id") ?? element.Attribute("id-ref")) is not null) continue;
             var owner = element.Ancestors().Select(IdOf).FirstOrDefault(each => each != "", "cib");
             var name = element.Attribute("name")?.Value ?? element.Name.LocalName;
-            var stem = $"{owner[..Math.Min(owner.Length, MaxIdStem)]}-{name}";
+            var stem = $"{owner[..Math.Min(owner.Length, MaxIdPrefixLength)]}-{name}";
             var id = stem;
-            while (!used.Add(id)) id = $"{stem}-{count++}";
+            while (!usedIds.Add(id)) id = $"{stem}-{suffix++}";
             element.SetAttributeValue("id", id);
         }
     }
@@ -103,15 +105,15 @@ internal static class CrmLinker
     /// Resolves each <c>id-ref</c>. It may name the element itself, the resource that contains it, or a pair whose name
     /// is unique.
     /// </summary>
-    private static void Resolve(XElement configuration)
+    private static void ResolveReferences(XElement configuration)
     {
         var byId = configuration.Descendants().ToLookup(IdOf);
         var byName = configuration.Descendants("nvpair").ToLookup(each => each.Attribute("name")?.Value);
-        var copied = 0;
+        var copiedLength = 0;
         foreach (var element in configuration.Descendants())
         {
             if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
-            var word = CibWord.Of(element);
+            var word = CibWord.SourceOf(element);
             if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
             var candidates = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : []);
             var found = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
@@ -122,8 +124,8 @@ internal static class CrmLinker
             // A reference with a name of its own shares only the value.
             reference.Remove();
             element.SetAttributeValue("value", found.Attribute("value")?.Value);
-            copied += found.Attribute("value")?.Value.Length ?? 0;
-            if (copied > CibText.MaxLength)
+            copiedLength += found.Attribute("value")?.Value.Length ?? 0;
+            if (copiedLength > CibText.MaxLength)
                 throw word.Fault("the references of the text expand to more than 4 MiB");
         }
     }

@@ -10,7 +10,7 @@ internal sealed class CrmParser
 
     private readonly XElement _configuration = CibText.NewConfiguration();
 
-    private readonly Dictionary<(string Section, string Id), XElement> _defined = [];
+    private readonly Dictionary<(string Section, string Id), XElement> _elementsById = [];
 
     public XElement Configuration => _configuration;
 
@@ -22,33 +22,33 @@ internal sealed class CrmParser
         switch (words.Keyword.Text)
         {
             case "monitor":
-                CrmResources.Monitor(words, FindResource);
+                CrmResources.ApplyMonitor(words, FindResource);
                 break;
             case "modgroup":
-                CrmResources.ModifyGroup(words, FindResource);
+                CrmResources.ApplyModgroup(words, FindResource);
                 break;
             default:
-                var elements = ElementsOf(words).ToList();
+                var elements = ParseElements(words).ToList();
                 words.RequireEnd();
-                foreach (var (section, element) in elements) Add(section, element, mayRedefine);
+                foreach (var (section, element) in elements) AddToSection(section, element, mayRedefine);
                 break;
         }
     }
 
-    private XElement? FindResource(string id) => _defined.GetValueOrDefault(("resources", id));
+    private XElement? FindResource(string id) => _elementsById.GetValueOrDefault(("resources", id));
 
     /// <summary>Parses a statement into the elements that it defines, each with the name of its CIB section.</summary>
-    private static IEnumerable<(string Section, XElement Element)> ElementsOf(CibStatement words)
+    private static IEnumerable<(string Section, XElement Element)> ParseElements(CibStatement words)
     {
         if (words.Keyword.Text == "fencing_topology")
-            return CrmSettings.Levels(words).Select(level => ("fencing-topology", level));
+            return CrmSettings.ParseFencingLevels(words).Select(level => ("fencing-topology", level));
         if (words.Keyword.Text is "rsc_defaults" or "op_defaults")
         {
             var id = words.Keyword.Is("op_defaults") ? "op-options" : "rsc-options";
-            return [(words.Keyword.Text, CrmSettings.Options(words, "meta_attributes", id))];
+            return [(words.Keyword.Text, CrmSettings.ParseOptionSet(words, "meta_attributes", id))];
         }
 
-        var element = ElementOf(words);
+        var element = ParseElement(words);
         if (SectionOf(element) is { } section) return [(section, element)];
         // An xml statement may hold a whole section. Its children are then added one by one.
         var content = element.Elements().ToList();
@@ -56,27 +56,27 @@ internal sealed class CrmParser
         return content.Select(inner => (element.Name.LocalName, inner));
     }
 
-    private static XElement ElementOf(CibStatement words) => words.Keyword.Text switch
+    private static XElement ParseElement(CibStatement words) => words.Keyword.Text switch
     {
-        "node" => CrmSettings.Node(words),
-        "primitive" => CrmResources.Primitive(words, "primitive"),
-        "rsc_template" => CrmResources.Primitive(words, "template"),
-        "group" or "clone" => CrmResources.Container(words, words.Keyword.Text),
-        "ms" or "master" => CrmResources.Container(words, "master"),
-        "bundle" => CrmResources.Bundle(words),
-        "location" => CrmConstraints.Location(words),
-        "colocation" or "collocation" => CrmConstraints.Colocation(words),
-        "order" => CrmConstraints.Order(words),
-        "rsc_ticket" => CrmConstraints.Ticket(words),
-        "property" => CrmSettings.Options(words, "cluster_property_set", "cib-bootstrap-options"),
-        "tag" => CrmSettings.Tag(words),
-        "alert" => CrmSettings.Alert(words),
-        "role" => CrmSettings.Access(words, "acl_role"),
-        "user" or "acl_target" => CrmSettings.Access(words, "acl_target"),
-        "acl_group" => CrmSettings.Access(words, "acl_group"),
-        "xml" => Xml(words),
+        "node" => CrmSettings.ParseNode(words),
+        "primitive" => CrmResources.ParsePrimitive(words, "primitive"),
+        "rsc_template" => CrmResources.ParsePrimitive(words, "template"),
+        "group" or "clone" => CrmResources.ParseContainer(words, words.Keyword.Text),
+        "ms" or "master" => CrmResources.ParseContainer(words, "master"),
+        "bundle" => CrmResources.ParseBundle(words),
+        "location" => CrmConstraints.ParseLocation(words),
+        "colocation" or "collocation" => CrmConstraints.ParseColocation(words),
+        "order" => CrmConstraints.ParseOrder(words),
+        "rsc_ticket" => CrmConstraints.ParseTicket(words),
+        "property" => CrmSettings.ParseOptionSet(words, "cluster_property_set", "cib-bootstrap-options"),
+        "tag" => CrmSettings.ParseTag(words),
+        "alert" => CrmSettings.ParseAlert(words),
+        "role" => CrmSettings.ParseAcl(words, "acl_role"),
+        "user" or "acl_target" => CrmSettings.ParseAcl(words, "acl_target"),
+        "acl_group" => CrmSettings.ParseAcl(words, "acl_group"),
+        "xml" => ParseXml(words),
         _ => throw words.Keyword.Fault(
-            $"{words.Keyword.Shown} begins no statement of 'crm configure show'; remove the line, or end the line "
+            $"{words.Keyword.DisplayText} begins no statement of 'crm configure show'; remove the line, or end the line "
             + "before it with a backslash"),
     };
 
@@ -93,27 +93,27 @@ internal sealed class CrmParser
         "alert" => "alerts",
         "acl_role" or "acl_target" or "acl_group" or "acl_user" => "acls",
         "resources" or "constraints" or "fencing-topology" or "rsc_defaults" or "op_defaults" => null,
-        var other => throw CibWord.Of(element).Fault(
+        var other => throw CibWord.SourceOf(element).Fault(
             $"the text does not say where <{other}> belongs; use the output of 'cibadmin --query' instead"),
     };
 
     /// <summary>
     /// Parses an <c>xml</c> statement, which the crm shell prints for anything that its syntax cannot express.
     /// </summary>
-    private static XElement Xml(CibStatement words)
+    private static XElement ParseXml(CibStatement words)
     {
         var lines = new List<CibWord> { words.Take("an XML element") };
         while (words.TakeIf(_ => true) is { } line) lines.Add(line);
         var text = string.Join('\n', lines.Select(line => line.Text));
         try
         {
-            using (var check = Open())
+            using (var check = OpenReader())
                 while (check.Read())
                     if (check.Depth > MaxXmlDepth)
                         throw lines[0].Fault($"this XML is nested deeper than {MaxXmlDepth} levels");
                     else if (check.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
                         throw lines[0].Fault("this XML has text between its elements; remove it");
-            using var reader = Open();
+            using var reader = OpenReader();
             var root = XElement.Load(reader, LoadOptions.SetLineInfo);
             // Each element remembers its source line, for error messages.
             foreach (var element in root.DescendantsAndSelf())
@@ -125,42 +125,42 @@ internal sealed class CrmParser
             throw lines[Math.Clamp(fault.LineNumber, 1, lines.Count) - 1].Fault($"this is not XML: {fault.Message}");
         }
 
-        XmlReader Open() => XmlReader.Create(
+        XmlReader OpenReader() => XmlReader.Create(
             new StringReader(text), new XmlReaderSettings { IgnoreComments = true, IgnoreWhitespace = true });
     }
 
-    private void Add(string name, XElement element, bool mayRedefine)
+    private void AddToSection(string sectionName, XElement element, bool mayRedefine)
     {
-        var word = CibWord.Of(element);
-        var section = _configuration.Element(name);
+        var word = CibWord.SourceOf(element);
+        var section = _configuration.Element(sectionName);
         if (section is null)
         {
-            section = word.Element(name);
+            section = word.Element(sectionName);
             _configuration.Add(section);
         }
 
-        if (element.Attribute("id")?.Value is not { } id || _defined.TryAdd((name, id), element))
+        if (element.Attribute("id")?.Value is not { } id || _elementsById.TryAdd((sectionName, id), element))
         {
             section.Add(element);
             return;
         }
 
-        var existing = _defined[(name, id)];
-        var isMergeable = name is "crm_config" or "rsc_defaults" or "op_defaults"
+        var existing = _elementsById[(sectionName, id)];
+        var isMergeable = sectionName is "crm_config" or "rsc_defaults" or "op_defaults"
             && element.Attribute("score") is null && element.Element("rule") is null;
-        if (isMergeable) Update(existing, element);
+        if (isMergeable) MergeSet(existing, element);
         else if (mayRedefine)
         {
             existing.ReplaceWith(element);
-            _defined[(name, id)] = element;
+            _elementsById[(sectionName, id)] = element;
         }
-        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.Of(existing).Line}");
+        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.SourceOf(existing).Line}");
     }
 
     /// <summary>
     /// Merges a later attribute set into an existing one. A script sets properties one by one, and the last value wins.
     /// </summary>
-    private static void Update(XElement set, XElement later)
+    private static void MergeSet(XElement set, XElement later)
     {
         var pairs = later.Elements().ToList();
         var names = pairs.Select(pair => pair.Attribute("name")?.Value).OfType<string>().ToHashSet();

@@ -8,7 +8,7 @@ internal static class CrmResources
     /// <summary>
     /// The name of the placeholder element for a nested resource, which is replaced once all statements are read.
     /// </summary>
-    public const string Reference = "crmsh-ref";
+    public const string ReferenceElementName = "crmsh-ref";
 
     /// <summary>
     /// The options of an operation. Any other name-value pair is a parameter, such as <c>OCF_CHECK_LEVEL</c>.
@@ -20,41 +20,42 @@ internal static class CrmResources
     ];
 
     /// <summary>Parses a <c>primitive</c> or <c>rsc_template</c> statement.</summary>
-    public static XElement Primitive(CibStatement words, string kind)
+    public static XElement ParsePrimitive(CibStatement words, string kind)
     {
-        var primitive = words.Begin(kind);
+        var primitive = words.BeginElement(kind);
         if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
         SetAgent(primitive, words.TakeName("an agent"));
         words.ParseOptions(primitive, "description");
         // The keyword 'params' may be omitted before the first list.
-        if (words.Next is { IsPair: true } first) primitive.Add(words.Fill(first.Element("instance_attributes")));
+        if (words.Next is { IsPair: true } first)
+            primitive.Add(words.ParseSetContent(first.Element("instance_attributes")));
         while (true)
         {
             words.ParseLists(primitive, "params", "meta", "utilization");
             if (words.TakeKeyword("op", "operations") is not { } keyword) return primitive;
-            if (keyword.Is("op")) OperationsOf(primitive, keyword).Add(Operation(keyword, words));
-            else words.ParseOptions(OperationsOf(primitive, keyword), "$id", "$id-ref");
+            if (keyword.Is("op")) GetOrAddOperations(primitive, keyword).Add(ParseOperation(keyword, words));
+            else words.ParseOptions(GetOrAddOperations(primitive, keyword), "$id", "$id-ref");
         }
     }
 
     /// <summary>Parses a <c>group</c>, <c>clone</c> or <c>ms</c> statement.</summary>
-    public static XElement Container(CibStatement words, string kind)
+    public static XElement ParseContainer(CibStatement words, string kind)
     {
-        var container = words.Begin(kind);
-        container.Add(Member(words));
+        var container = words.BeginElement(kind);
+        container.Add(ParseMemberReference(words));
         // Only a group has more than one member.
         while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"))
-            container.Add(Member(words));
+            container.Add(ParseMemberReference(words));
         return words.ParseLists(container, "meta", "params", "utilization");
     }
 
-    public static XElement Bundle(CibStatement words)
+    public static XElement ParseBundle(CibStatement words)
     {
-        var bundle = words.Begin("bundle");
+        var bundle = words.BeginElement("bundle");
         while (true)
         {
             words.ParseLists(bundle, "meta");
-            if (words.TakeKeyword("primitive") is not null) bundle.Add(Member(words));
+            if (words.TakeKeyword("primitive") is not null) bundle.Add(ParseMemberReference(words));
             else if (words.TakeKeyword("docker", "podman", "rkt", "network", "storage") is { } keyword)
             {
                 var part = words.ParseOptions(keyword.Element(keyword.Text));
@@ -67,49 +68,51 @@ internal static class CrmResources
     }
 
     /// <summary>Adds a monitor to an earlier primitive: <c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
-    public static void Monitor(CibStatement words, Func<string, XElement?> find)
+    public static void ApplyMonitor(CibStatement words, Func<string, XElement?> findResource)
     {
         var word = words.TakeName("a resource");
-        var named = word.Text.Split(':', 2);
-        var times = words.TakeName("an interval").Text.Split(':', 2);
+        var resourceAndRole = word.Text.Split(':', 2);
+        var intervalAndTimeout = words.TakeName("an interval").Text.Split(':', 2);
         words.RequireEnd();
-        if (find(named[0]) is not { Name.LocalName: "primitive" } primitive)
-            throw word.Fault($"no primitive {word.Shown} is defined before this line");
-        OperationsOf(primitive, word).Add(word.Element(
-            "op", ("name", "monitor"), ("role", named.ElementAtOrDefault(1)), ("interval", times[0]),
-            ("timeout", times.ElementAtOrDefault(1))));
+        if (findResource(resourceAndRole[0]) is not { Name.LocalName: "primitive" } primitive)
+            throw word.Fault($"no primitive {word.DisplayText} is defined before this line");
+        GetOrAddOperations(primitive, word).Add(word.Element(
+            "op", ("name", "monitor"), ("role", resourceAndRole.ElementAtOrDefault(1)),
+            ("interval", intervalAndTimeout[0]),
+            ("timeout", intervalAndTimeout.ElementAtOrDefault(1))));
     }
 
     /// <summary>
     /// Changes the members of an earlier group: <c>modgroup GROUP add ID [after ID|before ID]</c> or
     /// <c>modgroup GROUP remove ID</c>.
     /// </summary>
-    public static void ModifyGroup(CibStatement words, Func<string, XElement?> find)
+    public static void ApplyModgroup(CibStatement words, Func<string, XElement?> findResource)
     {
         var name = words.TakeName("a group");
         var isAddition = words.Require("add", "remove").Is("add");
         var member = words.TakeName("a resource");
-        var side = isAddition ? words.TakeKeyword("after", "before") : null;
-        var neighbour = side is null ? null : words.TakeName("a member of the group");
+        var position = isAddition ? words.TakeKeyword("after", "before") : null;
+        var neighbour = position is null ? null : words.TakeName("a member of the group");
         words.RequireEnd();
-        if (find(name.Text) is not { Name.LocalName: "group" } group)
-            throw name.Fault($"no group {name.Shown} is defined before this line");
+        if (findResource(name.Text) is not { Name.LocalName: "group" } group)
+            throw name.Fault($"no group {name.DisplayText} is defined before this line");
 
-        var members = group.Elements().Where(each => each.Name.LocalName is Reference or "primitive").ToList();
-        var added = member.Element(Reference, ("id", member.Text));
-        if (!isAddition) Existing(member).Remove();
+        var members =
+            group.Elements().Where(each => each.Name.LocalName is ReferenceElementName or "primitive").ToList();
+        var added = member.Element(ReferenceElementName, ("id", member.Text));
+        if (!isAddition) RequireMember(member).Remove();
         else if (neighbour is null) group.Add(added);
-        else if (side is { Text: "after" }) Existing(neighbour).AddAfterSelf(added);
-        else Existing(neighbour).AddBeforeSelf(added);
+        else if (position is { Text: "after" }) RequireMember(neighbour).AddAfterSelf(added);
+        else RequireMember(neighbour).AddBeforeSelf(added);
 
-        XElement Existing(CibWord id) => members.Find(each => each.Text("id") == id.Text)
-            ?? throw id.Fault($"{id.Shown} is not a member of {name.Shown}");
+        XElement RequireMember(CibWord id) => members.Find(each => each.AttributeText("id") == id.Text)
+            ?? throw id.Fault($"{id.DisplayText} is not a member of {name.DisplayText}");
     }
 
-    private static XElement Member(CibStatement words)
+    private static XElement ParseMemberReference(CibStatement words)
     {
         var word = words.TakeName("a resource");
-        return word.Element(Reference, ("id", word.Text));
+        return word.Element(ReferenceElementName, ("id", word.Text));
     }
 
     /// <summary>
@@ -124,12 +127,12 @@ internal static class CrmResources
             ([_] or ["ocf", _]) and var parts => [("class", "ocf"), ("provider", "heartbeat"), ("type", parts[^1])],
             ["ocf", var provider, var type] => [("class", "ocf"), ("provider", provider), ("type", type)],
             [not "ocf" and var standard, .. var type] => [("class", standard), ("type", string.Join(':', type))],
-            _ => throw agent.Fault($"{agent.Shown} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
+            _ => throw agent.Fault($"{agent.DisplayText} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
         };
         foreach (var (name, value) in attributes) primitive.SetAttributeValue(name, value);
     }
 
-    private static XElement OperationsOf(XElement primitive, CibWord word)
+    private static XElement GetOrAddOperations(XElement primitive, CibWord word)
     {
         if (primitive.Element("operations") is { } existing) return existing;
         var operations = word.Element("operations");
@@ -137,13 +140,13 @@ internal static class CrmResources
         return operations;
     }
 
-    private static XElement Operation(CibWord keyword, CibStatement words)
+    private static XElement ParseOperation(CibWord keyword, CibStatement words)
     {
         var operation = keyword.Element("op", ("name", words.TakeName("an action, such as monitor").Text));
         var parameters = keyword.Element("instance_attributes");
         while (words.TakePair() is { } pair)
             if (OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
-            else parameters.Add(CrmAttributes.Pair(pair));
+            else parameters.Add(CrmAttributes.ToNvpair(pair));
         if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
         if (parameters.HasElements) operation.Add(parameters);
         return words.ParseLists(operation, "op_params", "op_meta");

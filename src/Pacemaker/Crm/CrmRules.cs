@@ -15,7 +15,7 @@ internal static class CrmRules
     /// <summary>
     /// Converts a label such as <c>inf:</c> to a CIB score. Returns null if the label is not a score.
     /// </summary>
-    public static string? ScoreOf(CibWord label) => label.Name.ToLowerInvariant() switch
+    public static string? ParseScore(CibWord label) => label.Name.ToLowerInvariant() switch
     {
         "inf" or "+inf" or "infinity" or "+infinity" or "mandatory" => "INFINITY",
         "-inf" or "-infinity" => "-INFINITY",
@@ -25,7 +25,7 @@ internal static class CrmRules
 
     /// <summary>Consumes the next word if it is a score label, and returns the score. Otherwise returns null.</summary>
     public static string? TakeScore(this CibStatement words) =>
-        words.TakeIf(word => word.IsLabel && ScoreOf(word) is not null) is { } label ? ScoreOf(label) : null;
+        words.TakeIf(word => word.IsLabel && ParseScore(word) is not null) is { } label ? ParseScore(label) : null;
 
     /// <summary>Parses all consecutive <c>rule</c> clauses, and adds them to the parent.</summary>
     public static void ParseRules(this CibStatement words, XElement parent)
@@ -39,21 +39,22 @@ internal static class CrmRules
             // A label that is not a score names the node attribute that holds the score.
             if (score is null && words.TakeLabel() is { } label) rule.SetAttributeValue("score-attribute", label.Name);
             else rule.SetAttributeValue("score", score ?? "INFINITY");
-            rule.Add(Expression(words));
-            var first = words.Next?.Text;
-            while (words.TakeKeyword("and", "or") is { } joint)
+            rule.Add(ParseExpression(words));
+            var firstOperator = words.Next?.Text;
+            while (words.TakeKeyword("and", "or") is { } booleanOperator)
             {
-                if (joint.Text != first) throw joint.Fault("a rule cannot mix 'and' and 'or'; write two rules");
-                if (first == "or") rule.SetAttributeValue("boolean-op", first);
-                rule.Add(Expression(words));
+                if (booleanOperator.Text != firstOperator)
+                    throw booleanOperator.Fault("a rule cannot mix 'and' and 'or'; write two rules");
+                if (firstOperator == "or") rule.SetAttributeValue("boolean-op", firstOperator);
+                rule.Add(ParseExpression(words));
             }
         }
     }
 
-    private static XElement Expression(CibStatement words)
+    private static XElement ParseExpression(CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
-        if (first.Is("date")) return Date(first, words);
+        if (first.Is("date")) return ParseDateExpression(first, words);
         if (first.Is("defined", "not_defined"))
             return first.Element(
                 "expression", ("operation", first.Text), ("attribute", words.TakeName("an attribute").Text));
@@ -61,7 +62,7 @@ internal static class CrmRules
             ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
         // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
-        var source = value.Split('{') is [("param" or "meta") and var named, [.., '}']] ? named : null;
+        var source = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
         return first.Element(
             "expression", ("operation", comparison[^1]), ("attribute", first.Text),
             ("type", comparison is [var type, _] ? type : null), ("value-source", source),
@@ -76,7 +77,7 @@ internal static class CrmRules
         return hasValidType && parts is [.., "lt" or "gt" or "lte" or "gte" or "eq" or "ne"];
     }
 
-    private static XElement Date(CibWord keyword, CibStatement words)
+    private static XElement ParseDateExpression(CibWord keyword, CibStatement words)
     {
         var kind = words.TakeKeyword("lt", "gt", "in", "in_range", "spec", "date_spec")
             ?? throw words.Expected("lt, gt, in or spec");

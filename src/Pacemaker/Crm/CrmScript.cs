@@ -9,7 +9,8 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> remarks)
 {
-    private const string NotRead = "Ocf does not read it; use the output of 'crm configure show' instead";
+    private const string UnsupportedCommandMessage =
+        "Ocf does not read it; use the output of 'crm configure show' instead";
 
     private Queue<CrmSessionCommand> _sessionCommands = [];
 
@@ -18,11 +19,14 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// is read as plain crm text, which tolerates lost backslashes and treats every mistake as an error.
     /// </summary>
     public static bool Recognizes(string text) =>
-        (HasCommand(text) && Shell().IsMatch(text)) || CrmSession.Recognizes(text) || CibadminCommand.OccursIn(text);
+        (HasCommand(text) && ShellSyntaxPattern().IsMatch(text)) || CrmSession.Recognizes(text)
+            || CibadminCommand.OccursIn(text);
 
-    public static bool HasCommand(string text) => Call().IsMatch(text);
+    public static bool HasCommand(string text) => CrmCallPattern().IsMatch(text);
 
-    /// <summary>Whether a command could not be read and was skipped. See <see cref="CibText.HasLeftOut"/>.</summary>
+    /// <summary>
+    /// Whether a command could not be read and was skipped. See <see cref="CibText.HasSkippedCommands"/>.
+    /// </summary>
     public bool HasLeftOut { get; private set; }
 
     public void Read(string text)
@@ -30,14 +34,14 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         var isSession = CrmSession.Recognizes(text);
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
         var script = new ShellScript(
-            ["crm", "cibadmin"], words => HasCommand(words) || CrmText.Recognizes(words), Apply, Remark);
+            ["crm", "cibadmin"], words => HasCommand(words) || CrmText.Recognizes(words), ApplyShellCommand, AddRemark);
         script.Read(text, isGuide: isSession);
         ApplySessionBefore(int.MaxValue);
-        HasLeftOut |= script.HasLeftOut;
+        HasLeftOut |= script.HasSkippedCommands;
     }
 
-    private void Remark(CibWord place, ImportImpact impact, string what) =>
-        remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact });
+    private void AddRemark(CibWord place, ImportImpact impact, string message) =>
+        remarks.Add(new ImportRemark(File: "", place.Line, message) { Impact = impact });
 
     /// <summary>
     /// Applies the queued session commands that come before a line, so that they and the surrounding shell commands
@@ -50,40 +54,40 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
             _sessionCommands.Dequeue();
             var words = command.Words;
             if (command.Level == "configure") TryApply(new CibStatement(words), isConfigure: true, command.IsOutput);
-            else if (command.Level == "") ApplyArguments(words, document: null);
-            else if (!IsHarmless(new CibStatement(words)))
-                ApplyArguments([words[0].With(command.Level), .. words], document: null);
+            else if (command.Level == "") ApplyArguments(words, hereDocument: null);
+            else if (!LeavesConfigurationUnchanged(new CibStatement(words)))
+                ApplyArguments([words[0].WithText(command.Level), .. words], hereDocument: null);
         }
     }
 
     /// <summary>Applies one call of crm or cibadmin, and returns whether it changed the configuration.</summary>
-    private bool Apply(List<CibWord> all, CibWord? document)
+    private bool ApplyShellCommand(List<CibWord> commandLine, CibWord? hereDocument)
     {
-        ApplySessionBefore(all[0].Line);
-        if (!all[0].Text.EndsWith("cibadmin", StringComparison.Ordinal))
+        ApplySessionBefore(commandLine[0].Line);
+        if (!commandLine[0].Text.EndsWith("cibadmin", StringComparison.Ordinal))
         {
-            var arguments = all.Skip(1).SkipWhile(word => word.Text is ['-', ..]).ToList();
-            return ApplyArguments(arguments, document);
+            var arguments = commandLine.Skip(1).SkipWhile(word => word.Text is ['-', ..]).ToList();
+            return ApplyArguments(arguments, hereDocument);
         }
 
-        return !CibadminCommand.IsQuery(all)
-            && TryRead(all[0], () => parser.Apply(CibadminCommand.ToStatement(all, document)));
+        return !CibadminCommand.IsQuery(commandLine)
+            && TryRead(commandLine[0], () => parser.Apply(CibadminCommand.ToStatement(commandLine, hereDocument)));
     }
 
     /// <summary>
     /// Applies the arguments that follow crm's own options, and returns whether they changed the configuration.
     /// </summary>
-    private bool ApplyArguments(List<CibWord> arguments, CibWord? document)
+    private bool ApplyArguments(List<CibWord> arguments, CibWord? hereDocument)
     {
-        var isConfigure = arguments is [var level, ..] && Configure().IsMatch(level.Text);
+        var isConfigure = arguments is [var level, ..] && ConfigurePattern().IsMatch(level.Text);
         var words = isConfigure ? arguments[1..] : arguments;
-        var input = FindStatementText(words, isConfigure, document);
+        var input = FindStatementText(words, isConfigure, hereDocument);
         if (input is null) return words is [_, ..] && TryApply(new CibStatement(words), isConfigure);
         var hasChanged = false;
         // The statements keep the lines that they have in the script.
         foreach (var statement in new CrmLexer(input.Text, input.Line).Read())
         {
-            var withoutLevel = Configure().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
+            var withoutLevel = ConfigurePattern().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
             hasChanged |= TryApply(withoutLevel, isConfigure: true);
         }
 
@@ -94,21 +98,21 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Returns the text that holds a call's statements: its here-document, or a single quoted argument. Returns null
     /// if there is no such text, as when the arguments themselves are the statement.
     /// </summary>
-    private static CibWord? FindStatementText(List<CibWord> words, bool isConfigure, CibWord? document)
+    private static CibWord? FindStatementText(List<CibWord> words, bool isConfigure, CibWord? hereDocument)
     {
         var readsStandardInput = words is [] or [{ Text: "load" }, { Text: "update" or "replace" }, { Text: "-" }];
-        if (readsStandardInput) return document;
+        if (readsStandardInput) return hereDocument;
         return isConfigure && words is [var whole] && whole.Text.Contains(' ') ? whole : null;
     }
 
-    private static bool IsHarmless(CibStatement words) =>
-        ChangesNothing().IsMatch($"{words.Keyword.Text} {words.Next?.Text}");
+    private static bool LeavesConfigurationUnchanged(CibStatement words) =>
+        NonModifyingCommandPattern().IsMatch($"{words.Keyword.Text} {words.Next?.Text}");
 
     private bool TryApply(CibStatement words, bool isConfigure, bool mayRedefine = false) =>
-        !IsHarmless(words) && TryRead(words.Keyword, () =>
+        !LeavesConfigurationUnchanged(words) && TryRead(words.Keyword, () =>
         {
             if (!isConfigure || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set"))
-                throw words.Keyword.Fault(NotRead);
+                throw words.Keyword.Fault(UnsupportedCommandMessage);
             parser.Apply(words, mayRedefine);
         });
 
@@ -126,7 +130,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         catch (CibFault fault)
         {
             var impact = command.Is("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
-            Remark(command, impact, $"this command is left out: {fault.Problem}");
+            AddRemark(command, impact, $"this command is left out: {fault.Problem}");
             HasLeftOut = true;
             return false;
         }
@@ -141,10 +145,10 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         | \|\ *(sudo\ +)?([\w/]*/)?crm(?!\S) | crm\([^)\n]*\)configure\#\ +primitive\x20
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Call();
+    private static partial Regex CrmCallPattern();
 
     [GeneratedRegex("^conf(ig(ure)?)?$")]
-    private static partial Regex Configure();
+    private static partial Regex ConfigurePattern();
 
     /// <summary>
     /// Matches the signs of a shell script: a variable, a here-document, a shell keyword, another common program, or a
@@ -157,7 +161,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         | ^\s*(sudo\ )?crm\ (-|resource|status|cluster|node)
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline)]
-    private static partial Regex Shell();
+    private static partial Regex ShellSyntaxPattern();
 
     /// <summary>Commands that show something, move between levels, or leave the configuration as it is.</summary>
     [GeneratedRegex(
@@ -168,5 +172,5 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         | (resource|node|cluster|corosync)\ $ )
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex ChangesNothing();
+    private static partial Regex NonModifyingCommandPattern();
 }

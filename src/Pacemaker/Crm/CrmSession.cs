@@ -13,8 +13,9 @@ internal static partial class CrmSession
     public static bool Recognizes(string text)
     {
         if (!text.Contains("crm(", StringComparison.Ordinal)) return false;
-        var lines = Paste.Lines(text);
-        return lines.Any(Prompt().IsMatch) && (lines.Any(ConfigureAtTopLevel().IsMatch) || CrmText.Recognizes(text));
+        var lines = PastedText.Lines(text);
+        return lines.Any(CrmPromptPattern().IsMatch)
+            && (lines.Any(TopLevelConfigurePattern().IsMatch) || CrmText.Recognizes(text));
     }
 
     /// <summary>
@@ -24,18 +25,18 @@ internal static partial class CrmSession
     /// <exception cref="CibFault">A command cannot be split into words.</exception>
     public static (Queue<CrmSessionCommand> Commands, string Remainder) Split(string text)
     {
-        var lines = Paste.Lines(text);
+        var lines = PastedText.Lines(text);
         var commands = new Queue<CrmSessionCommand>();
         var followsProse = false;
         for (var first = 0; first < lines.Length; first++)
         {
             var line = lines[first].Trim();
-            var prompt = Prompt().Match(line);
+            var prompt = CrmPromptPattern().Match(line);
             // Prose can also begin with a word such as 'group', so output is accepted only directly after a command.
             var isOutput = !followsProse && CrmText.IsStatement(line);
             if (prompt.Success || isOutput)
             {
-                var end = LastLineOf(lines, first) + 1;
+                var end = FindLastLine(lines, first) + 1;
                 var level = isOutput ? "configure" : prompt.Groups["level"].Value;
                 foreach (var words in new CrmLexer(string.Join('\n', lines[first..end]), first + 1).Read())
                     commands.Enqueue(new(level, [words.Keyword, .. words.TakeAll(_ => true)], isOutput));
@@ -43,13 +44,13 @@ internal static partial class CrmSession
                 first = end - 1;
                 followsProse = false;
             }
-            else if (ShellCommand().IsMatch(line))
+            else if (ShellCommandPattern().IsMatch(line))
             {
                 while (first + 1 < lines.Length && EndsWithBackslash(lines[first])) first++;
                 first = ShellLexer.LastLineOfDocument(lines, first);
                 followsProse = false;
             }
-            else if (!Neutral().IsMatch(line)) followsProse = true;
+            else if (!NonProsePattern().IsMatch(line)) followsProse = true;
         }
 
         return (commands, string.Join('\n', lines));
@@ -59,13 +60,13 @@ internal static partial class CrmSession
     /// Returns the index of a command's last line. A web page may have doubled the command's line breaks, or lost its
     /// backslashes.
     /// </summary>
-    private static int LastLineOf(string[] lines, int first)
+    private static int FindLastLine(string[] lines, int first)
     {
         var last = first;
         for (var next = first + 1; next < lines.Length; next++)
         {
             if (string.IsNullOrWhiteSpace(lines[next])) continue;
-            if (!EndsWithBackslash(lines[last]) && !Clause().IsMatch(lines[next])) break;
+            if (!EndsWithBackslash(lines[last]) && !ContinuationClausePattern().IsMatch(lines[next])) break;
             last = next;
         }
 
@@ -76,23 +77,23 @@ internal static partial class CrmSession
 
     /// <summary>Matches a prompt such as <c>crm(live)configure#</c>, and captures its level.</summary>
     [GeneratedRegex(@"^\s*crm\([^)]*\)(?<level>\w*)#(\s|$)")]
-    private static partial Regex Prompt();
+    private static partial Regex CrmPromptPattern();
 
     /// <summary>Matches a <c>configure</c> command that is typed at the top-level prompt.</summary>
     [GeneratedRegex(@"^\s*crm\([^)]*\)#\s+configure\s+\S")]
-    private static partial Regex ConfigureAtTopLevel();
+    private static partial Regex TopLevelConfigurePattern();
 
     /// <summary>Matches a shell prompt, a call of crm from the shell, or <c>cat</c> with a here-document.</summary>
-    [GeneratedRegex(@"^(" + Paste.Prompt + @"(\s|$)|(# *)?(sudo )?crm(\s|$)|cat .*<<)")]
-    private static partial Regex ShellCommand();
+    [GeneratedRegex(@"^(" + PastedText.Prompt + @"(\s|$)|(# *)?(sudo )?crm(\s|$)|cat .*<<)")]
+    private static partial Regex ShellCommandPattern();
 
     /// <summary>An empty line, a comment, a code fence or a message of crm.</summary>
     [GeneratedRegex("^($|#|```|(INFO|WARNING|ERROR): )")]
-    private static partial Regex Neutral();
+    private static partial Regex NonProsePattern();
 
     /// <summary>Matches the start of a line that continues a statement and is unlikely to be prose.</summary>
     [GeneratedRegex(@"^\s*((params|meta|op(erations|_params|_meta)?|utilization|attributes|rule)\s|[$\w.-]+=)")]
-    private static partial Regex Clause();
+    private static partial Regex ContinuationClausePattern();
 }
 
 /// <summary>One command of an interactive crm session.</summary>

@@ -9,16 +9,16 @@ namespace Ocf.Pacemaker;
 internal static class CrmSettings
 {
     /// <summary>Parses <c>node [ID:] NAME[:TYPE]</c> and the attribute lists that follow it.</summary>
-    public static XElement Node(CibStatement words)
+    public static XElement ParseNode(CibStatement words)
     {
         var id = words.TakePair("$id")?.Value ?? words.TakeLabel()?.Name;
         var word = words.TakeName("the name of a node");
-        var named = word.Text.Split(':', 2);
-        if (named is [_, not ("normal" or "member" or "ping" or "remote")])
+        var nameAndType = word.Text.Split(':', 2);
+        if (nameAndType is [_, not ("normal" or "member" or "ping" or "remote")])
             throw word.Fault("write a node as 'ID: NAME' or 'NAME:remote'");
         var node = words.Keyword.Element(
-            "node", ("id", id ?? named[0]), ("uname", named[0]),
-            ("type", named is [_, not "normal"] ? named[1] : null));
+            "node", ("id", id ?? nameAndType[0]), ("uname", nameAndType[0]),
+            ("type", nameAndType is [_, not "normal"] ? nameAndType[1] : null));
         return words.ParseLists(node, "attributes", "utilization");
     }
 
@@ -26,10 +26,10 @@ internal static class CrmSettings
     /// Parses a statement that sets properties or defaults. The colon after the id is optional, because some guides
     /// omit it.
     /// </summary>
-    public static XElement Options(CibStatement words, string kind, string defaultId)
+    public static XElement ParseOptionSet(CibStatement words, string kind, string defaultId)
     {
-        var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ScoreOf(word) is null);
-        var set = words.Fill(words.Keyword.Element(kind, ("id", id?.Name)));
+        var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ParseScore(word) is null);
+        var set = words.ParseSetContent(words.Keyword.Element(kind, ("id", id?.Name)));
         if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
         var hasId = (set.Attribute("id") ?? set.Attribute("id-ref")) is not null;
         if (!hasId && set.Element("rule") is null) set.SetAttributeValue("id", defaultId);
@@ -40,14 +40,14 @@ internal static class CrmSettings
     /// Parses the levels of a <c>fencing_topology</c>. Levels before the first target apply to all nodes, and get no
     /// target here.
     /// </summary>
-    public static IEnumerable<XElement> Levels(CibStatement words)
+    public static IEnumerable<XElement> ParseFencingLevels(CibStatement words)
     {
         do
         {
-            var target = words.Next is { } next ? TargetOf(next) : [];
+            var target = words.Next is { } next ? ParseTarget(next) : [];
             if (target.Length > 0) words.Take("a target");
             var index = 0;
-            while (words.TakeIf(word => !word.IsPair && TargetOf(word) is []) is { } level)
+            while (words.TakeIf(word => !word.IsPair && ParseTarget(word) is []) is { } level)
             {
                 index++;
                 yield return level.Element(
@@ -59,22 +59,22 @@ internal static class CrmSettings
         while (words.Next is not null);
     }
 
-    public static XElement Tag(CibStatement words)
+    public static XElement ParseTag(CibStatement words)
     {
         var tag = words.Keyword.Element("tag", ("id", (words.TakeLabel() ?? words.TakeName("an id")).Name));
         while (words.TakeIf(word => !word.IsPair) is { } word) tag.Add(word.Element("obj_ref", ("id", word.Text)));
         return tag;
     }
 
-    public static XElement Alert(CibStatement words)
+    public static XElement ParseAlert(CibStatement words)
     {
-        var alert = words.Begin("alert");
+        var alert = words.BeginElement("alert");
         alert.SetAttributeValue("path", words.TakeName("the path of an alert agent").Text);
         while (true)
         {
             words.ParseLists(alert, "attributes", "meta");
             if (words.TakeKeyword("select", "to") is not { } keyword) return alert;
-            alert.Add(keyword.Is("to") ? Recipient(keyword, words) : Selection(keyword, words));
+            alert.Add(keyword.Is("to") ? ParseRecipient(keyword, words) : ParseSelection(keyword, words));
         }
     }
 
@@ -82,9 +82,9 @@ internal static class CrmSettings
     /// Parses an ACL statement. Ocf has no ACLs, so the rules are kept as text in an element that is reported as
     /// unsupported.
     /// </summary>
-    public static XElement Access(CibStatement words, string kind)
+    public static XElement ParseAcl(CibStatement words, string kind)
     {
-        var element = words.Begin(kind);
+        var element = words.BeginElement(kind);
         var rules = new List<string>();
         while (words.TakeIf(_ => true) is { } word) rules.Add(word.Text);
         element.SetAttributeValue("description", string.Join(' ', rules));
@@ -92,7 +92,7 @@ internal static class CrmSettings
     }
 
     /// <summary>Returns the CIB attributes for a fencing target, or none if the word is not a target.</summary>
-    private static (string, string?)[] TargetOf(CibWord word) => word.Text.Split(':', 2) switch
+    private static (string, string?)[] ParseTarget(CibWord word) => word.Text.Split(':', 2) switch
     {
         [var node, ""] => [("target", node)],
         ["pattern", var pattern] => [("target-pattern", pattern)],
@@ -102,7 +102,7 @@ internal static class CrmSettings
         _ => throw word.Fault("write a target as 'NODE: ', 'attr:NAME=VALUE' or 'pattern:REGEX'"),
     };
 
-    private static XElement Recipient(CibWord keyword, CibStatement words)
+    private static XElement ParseRecipient(CibWord keyword, CibStatement words)
     {
         var hasBraces = words.TakeKeyword("{") is not null;
         var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
@@ -111,7 +111,7 @@ internal static class CrmSettings
         return recipient;
     }
 
-    private static XElement Selection(CibWord keyword, CibStatement words)
+    private static XElement ParseSelection(CibWord keyword, CibStatement words)
     {
         var selection = keyword.Element("select");
         while (words.TakeKeyword("nodes", "fencing", "resources", "attributes") is { } kind)

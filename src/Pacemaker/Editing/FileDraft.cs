@@ -9,39 +9,40 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class FileDraft
 {
-    public const string Meta = "meta_attributes";
-    public const string Parameters = "instance_attributes";
+    public const string MetaSetName = "meta_attributes";
+    public const string ParameterSetName = "instance_attributes";
 
     /// <summary>The source position of all words and elements, because a command line has no place in a file.</summary>
-    private static readonly CibWord Start = new(Text: "", Line: 1, Column: 1, Unquoted: 0);
+    private static readonly CibWord DummyPosition = new(Text: "", Line: 1, Column: 1, UnquotedLength: 0);
 
     private readonly YamlMapping _file;
     private readonly string[] _words;
     private readonly Dictionary<XElement, YamlMapping> _origins = [];
     private readonly Dictionary<XElement, Dictionary<string, string>> _previousPairs = [];
 
-    /// <param name="hasAll">
+    /// <param name="includeAllResources">
     /// Whether to include all resources. If false, only those that the command names are included, with their groups.
     /// </param>
-    public FileDraft(YamlMapping file, IReadOnlyList<string> words, bool hasAll = false)
+    public FileDraft(YamlMapping file, IReadOnlyList<string> words, bool includeAllResources = false)
     {
         _file = file;
-        _words = [.. words.Select(word => ResourceTree.CloneNamed(file, word) is { } id ? $"{id}-clone" : word)];
-        var named = _words.ToHashSet();
-        Drafted =
+        _words = [.. words.Select(word => ResourceTree.ResolveCloneName(file, word) is { } id ? $"{id}-clone" : word)];
+        var mentionedWords = _words.ToHashSet();
+        CopiedEntries =
         [
             .. from resource in file.ItemsOf("resources").OfType<YamlMapping>()
                let id = resource.TextOf("id")
-               where hasAll || named.Overlaps([id, $"{id}-clone", .. ResourceTree.MembersOf(resource)])
+               where includeAllResources
+                   || mentionedWords.Overlaps([id, $"{id}-clone", .. ResourceTree.MembersOf(resource)])
                select resource,
         ];
-        foreach (var resource in Drafted) AddTop(resource);
+        foreach (var resource in CopiedEntries) AddTopLevelResource(resource);
     }
 
     public PcsDraft Pcs { get; } = new();
 
     /// <summary>The entries of <c>resources</c> that were copied into the draft before the command ran.</summary>
-    public IReadOnlyList<YamlMapping> Drafted { get; }
+    public IReadOnlyList<YamlMapping> CopiedEntries { get; }
 
     public XElement? Find(string id) => Pcs.Find(id);
 
@@ -53,74 +54,77 @@ internal sealed class FileDraft
     /// <summary>
     /// Returns the name-value pairs of one kind that the command has changed. A removed pair has an empty value.
     /// </summary>
-    public IEnumerable<(string Name, string Value)> ChangesOf(XElement resource, string kind)
+    public IEnumerable<(string Name, string Value)> GetChangedPairs(XElement resource, string kind)
     {
         if (resource.Element(kind) is not { } set) return [];
         var previous = _previousPairs.GetValueOrDefault(set) ?? [];
-        var present = PairsOf(set);
-        var removed = previous.Keys.Except(present.Keys).Select(name => (name, ""));
-        return removed.Concat(present.Except(previous).Select(pair => (pair.Key, pair.Value)));
+        var current = ReadPairs(set);
+        var removed = previous.Keys.Except(current.Keys).Select(name => (name, ""));
+        return removed.Concat(current.Except(previous).Select(pair => (pair.Key, pair.Value)));
     }
 
     /// <summary>Applies the command to the draft.</summary>
-    /// <param name="read">Parses and runs the command. Returns false if it does not know the command.</param>
+    /// <param name="runCommand">Parses and runs the command. Returns false if it does not know the command.</param>
     /// <exception cref="CibFault">The command is wrong, or has words that the reader has not used.</exception>
-    public void Apply(string subject, Func<CibStatement, PcsFlags, bool> read)
+    public void Apply(string subject, Func<CibStatement, PcsFlags, bool> runCommand)
     {
-        var (plain, flags) = PcsFlags.Split([.. _words.Prepend(subject).Select(Start.With)]);
-        var words = new CibStatement(plain);
-        if (!read(words, flags)) throw Start.Fault($"there is no such command; see 'ocf {subject} --help'");
-        if (words.Next is { } rest)
-            throw rest.Fault($"{rest.Shown} is not understood at this place; a setting is written as NAME=VALUE");
-        if (flags.Rest is [var flag, ..]) throw flag.Fault($"{flag.Shown} has no meaning in this command");
+        var (positionalWords, flags) = PcsFlags.Split([.. _words.Prepend(subject).Select(DummyPosition.WithText)]);
+        var words = new CibStatement(positionalWords);
+        if (!runCommand(words, flags))
+            throw DummyPosition.Fault($"there is no such command; see 'ocf {subject} --help'");
+        if (words.Next is { } unusedWord)
+            throw unusedWord.Fault(
+                $"{unusedWord.DisplayText} is not understood at this place; a setting is written as NAME=VALUE");
+        if (flags.Unconsumed is [var flag, ..]) throw flag.Fault($"{flag.DisplayText} has no meaning in this command");
     }
 
     /// <summary>Converts an error of the pcs reader into the error that the user of the command sees.</summary>
-    public EditFault Explain(CibFault fault)
+    public EditFault ToEditFault(CibFault fault)
     {
         if (fault.Missing is not var (id, kinds)) return new EditFault(EditFaultKind.Misread, fault.Problem);
         return Pcs.Find(id) is { } found
             ? new EditFault(EditFaultKind.Misread, $"'{id}' is a {found.Name}; name a {kinds} here")
-            : ResourceTree.Unknown(_file, id);
+            : ResourceTree.CreateUnknownResourceFault(_file, id);
     }
 
-    private static Dictionary<string, string> PairsOf(XElement set) =>
-        set.Elements("nvpair").ToDictionary(each => each.Text("name"), each => each.Text("value"));
+    private static Dictionary<string, string> ReadPairs(XElement set) =>
+        set.Elements("nvpair").ToDictionary(each => each.AttributeText("name"), each => each.AttributeText("value"));
 
     /// <summary>
     /// Adds a top-level resource to the draft. A clone and its resource are one entry of the file, so both elements get
     /// that entry's meta attributes.
     /// </summary>
-    private void AddTop(YamlMapping resource)
+    private void AddTopLevelResource(YamlMapping resource)
     {
         var parent = Pcs.Section("resources");
-        var options = ((YamlMapping)DatabaseText.Complete(resource)).Find("clone");
-        if (options is not null)
+        var cloneOptions = ((YamlMapping)DatabaseResourceReader.ApplyImpliedSettings(resource)).Find("clone");
+        if (cloneOptions is not null)
         {
-            parent = Pcs.Add(parent, Start.Element("clone", ("id", $"{resource.TextOf("id")}-clone")));
-            AddPairs(parent, Meta, options, resource.Find("meta"));
+            parent = Pcs.Add(parent, DummyPosition.Element("clone", ("id", $"{resource.TextOf("id")}-clone")));
+            AddPairs(parent, MetaSetName, cloneOptions, resource.Find("meta"));
         }
 
-        Add(parent, resource, options);
+        AddResource(parent, resource, cloneOptions);
     }
 
-    private void Add(XElement parent, YamlMapping resource, YamlNode? cloneOptions)
+    private void AddResource(XElement parent, YamlMapping resource, YamlNode? cloneOptions)
     {
         var isGroup = resource.Find("group") is not null;
-        var element = Pcs.Add(parent, Start.Element(isGroup ? "group" : "primitive", ("id", resource.TextOf("id"))));
+        var element =
+            Pcs.Add(parent, DummyPosition.Element(isGroup ? "group" : "primitive", ("id", resource.TextOf("id"))));
         _origins[element] = resource;
-        AddPairs(element, Meta, cloneOptions, resource.Find("meta"));
-        AddPairs(element, Parameters, resource.Find("params"));
+        AddPairs(element, MetaSetName, cloneOptions, resource.Find("meta"));
+        AddPairs(element, ParameterSetName, resource.Find("params"));
         foreach (var member in resource.ItemsOf("group").OfType<YamlMapping>())
-            Add(element, member, cloneOptions: null);
+            AddResource(element, member, cloneOptions: null);
     }
 
     private void AddPairs(XElement owner, string kind, params YamlNode?[] mappings)
     {
-        var set = owner.Part(kind);
+        var set = owner.GetOrAddChild(kind);
         foreach (var (name, value) in mappings.OfType<YamlMapping>().SelectMany(each => each.Entries))
             if (value is YamlScalar text)
-                set.Add(Start.Element("nvpair", ("name", name.Value), ("value", text.Value)));
-        _previousPairs[set] = PairsOf(set);
+                set.Add(DummyPosition.Element("nvpair", ("name", name.Value), ("value", text.Value)));
+        _previousPairs[set] = ReadPairs(set);
     }
 }

@@ -13,7 +13,7 @@ namespace Ocf.Pacemaker;
 /// <param name="Words">The words after the kind, such as <c>set fs vip setoptions kind=Optional</c>.</param>
 internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Words, bool MayExist) : FileEdit
 {
-    private const string Constraints = "constraints";
+    private const string ConstraintsKey = "constraints";
 
     private readonly List<string> _notes = [];
 
@@ -29,18 +29,19 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     internal override EditFault? Change(ref YamlMapping file)
     {
         _notes.Clear();
-        FileEdit sentence = new PcsConstraint(Kind, Words);
+        FileEdit directEdit = new PcsConstraint(Kind, Words);
         var changed = file;
-        var fault = (MayExist ? new MayExist(sentence) : sentence).Change(ref changed);
-        var isDecided = Words is ["remove" or "delete", ..] || fault?.Kind == EditFaultKind.Exists
+        var fault = (MayExist ? new MayExist(directEdit) : directEdit).Change(ref changed);
+        var isDirectResultFinal = Words is ["remove" or "delete", ..] || fault?.Kind == EditFaultKind.Exists
             || (fault is null && IsValid(changed));
-        if (!isDecided)
+        if (!isDirectResultFinal)
         {
             var translated = file;
-            var refusal = Translate(ref translated);
-            if (refusal is null) changed = translated;
+            var translationFault = Translate(ref translated);
+            if (translationFault is null) changed = translated;
             // If both attempts fail, the direct edit's error is reported, unless the translation's is more relevant.
-            if (refusal is null or { Kind: EditFaultKind.Exists } || UsesPcsOnlySyntax) fault = refusal;
+            if (translationFault is null or { Kind: EditFaultKind.Exists } || UsesPcsOnlySyntax)
+                fault = translationFault;
         }
 
         if (fault is null) file = changed;
@@ -54,21 +55,21 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// Adds to the draft what the import needs besides the resources, and returns the configuration. A tag is
     /// represented by a resource of the same name.
     /// </summary>
-    private static XElement Complete(PcsDraft draft, YamlMapping file)
+    private static XElement PrepareForImport(PcsDraft draft, YamlMapping file)
     {
-        var start = CibWord.Of(draft.Section("nodes"));
+        var position = CibWord.SourceOf(draft.Section("nodes"));
         var nodes = (file.Find("nodes") as YamlMapping)?.Entries.Select(each => each.Key)
             ?? file.ItemsOf("nodes").OfType<YamlScalar>();
-        foreach (var node in nodes) draft.Node(start.With(node.Value));
+        foreach (var node in nodes) draft.GetOrAddNode(position.WithText(node.Value));
         foreach (var (tag, _) in (file.Find("tags") as YamlMapping)?.Entries ?? [])
-            draft.Add(draft.Section("resources"), start.Element("primitive", ("id", tag.Value)));
+            draft.Add(draft.Section("resources"), position.Element("primitive", ("id", tag.Value)));
         // Constraints do not depend on agents or parameters, so every primitive becomes a Dummy.
         var resources = draft.Section("resources");
-        resources.Descendants(FileDraft.Parameters).Remove();
+        resources.Descendants(FileDraft.ParameterSetName).Remove();
         foreach (var primitive in resources.Descendants("primitive"))
-            CrmResources.SetAgent(primitive, start.With("Dummy"));
+            CrmResources.SetAgent(primitive, position.WithText("Dummy"));
         // Without this the import would drop a score of zero, which matters in an opt-in cluster.
-        draft.DefaultSet("crm_config", start).Put(start.With("symmetric-cluster=false"));
+        draft.GetOrAddDefaultSet("crm_config", position).SetPairs(position.WithText("symmetric-cluster=false"));
         return resources.Parent ?? resources;
     }
 
@@ -84,18 +85,19 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// </summary>
     private EditFault? Translate(ref YamlMapping file)
     {
-        var draft = new FileDraft(file, [Kind, .. Words], hasAll: true);
+        var draft = new FileDraft(file, [Kind, .. Words], includeAllResources: true);
         try
         {
-            var configuration = Complete(draft.Pcs, file);
+            var configuration = PrepareForImport(draft.Pcs, file);
             // Remarks that the import makes even before the command has run are not about the command.
-            var known = Import(configuration).Remarks.Select(each => each.What).ToHashSet();
+            var earlierRemarks = Import(configuration).Remarks.Select(each => each.What).ToHashSet();
             draft.Apply("constraint", (words, _) => new PcsConstraintCommands(words, draft.Pcs).Apply());
-            var named = configuration.Part(Constraints).Elements().SelectMany(ClusterFiles.References);
-            if (named.FirstOrDefault(each => draft.Find(each.Value) is null) is { } unknown)
-                return ResourceTree.Unknown(file, unknown.Value);
+            var references =
+                configuration.GetOrAddChild(ConstraintsKey).Elements().SelectMany(ClusterFiles.GetResourceReferences);
+            if (references.FirstOrDefault(each => draft.Find(each.Value) is null) is { } unknown)
+                return ResourceTree.CreateUnknownResourceFault(file, unknown.Value);
             var imported = Import(configuration);
-            foreach (var remark in imported.Remarks.Where(each => !known.Contains(each.What)))
+            foreach (var remark in imported.Remarks.Where(each => !earlierRemarks.Contains(each.What)))
             {
                 if (remark.Impact != ImportImpact.Cosmetic)
                     return EditFault.Misread(remark.What.Replace("is left out", "cannot be added"));
@@ -104,11 +106,11 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
 
             var hasId = (Words is ["add", ..] && Kind == "location") || Words.Any(word => word.Split('=') is ["id", _]);
             if (hasId) _notes.Add("a constraint has no id; 'ocf constraint list' shows the words that name it");
-            return AddAll(ref file, ClusterWriter.Tree(imported.Cluster));
+            return AddImportedConstraints(ref file, ClusterWriter.BuildTree(imported.Cluster));
         }
         catch (CibFault fault)
         {
-            return draft.Explain(fault);
+            return draft.ToEditFault(fault);
         }
         catch (Exception fault) when (fault is XmlException or ArgumentException)
         {
@@ -118,23 +120,23 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
 
     /// <summary>Adds the imported constraints to the file. Returns null on success.</summary>
     /// <param name="imported">A cluster file whose constraints are those of the command.</param>
-    private EditFault? AddAll(ref YamlMapping file, YamlMapping imported)
+    private EditFault? AddImportedConstraints(ref YamlMapping file, YamlMapping imported)
     {
         // The import stores plain node scores with the resources, and not under 'constraints'.
-        var scores = ConstraintTree.Describe(imported.Put(Constraints, null)).ToList();
+        var scores = ConstraintTree.Describe(imported.Put(ConstraintsKey, null)).ToList();
         foreach (var score in scores)
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
                 return fault;
-        var wanted = imported.ItemsOf(Constraints).OfType<YamlMapping>().ToList();
-        if (wanted is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
-        var present = file.ItemsOf(Constraints).OfType<YamlMapping>().ToLookup(ConstraintTree.Name);
-        var added = wanted.FindAll(each => !present[ConstraintTree.Name(each)].Any(each.ContentEquals));
+        var requested = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
+        if (requested is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
+        var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
+        var added = requested.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
         // It is an error if a constraint exists with other settings, or if nothing is new and that is not tolerated.
-        var existing = added.Find(each => present.Contains(ConstraintTree.Name(each)))
-            ?? (added is [] && !MayExist ? wanted[0] : null);
-        if (existing is not null)
-            return new(EditFaultKind.Exists, $"there is a constraint '{ConstraintTree.Name(existing)}' already");
-        file = file.PutItems(Constraints, [.. file.ItemsOf(Constraints), .. added]);
+        var conflict = added.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)))
+            ?? (added is [] && !MayExist ? requested[0] : null);
+        if (conflict is not null)
+            return new(EditFaultKind.Exists, $"there is a constraint '{ConstraintTree.FormatName(conflict)}' already");
+        file = file.PutItems(ConstraintsKey, [.. file.ItemsOf(ConstraintsKey), .. added]);
         return null;
     }
 }

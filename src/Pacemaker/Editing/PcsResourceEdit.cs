@@ -24,7 +24,7 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
 
     internal override IReadOnlyList<string> Notes => _notes;
 
-    private OperationChange Operations => Words switch
+    private OperationChange OperationChangeKind => Words switch
     {
         ["create", ..] => OperationChange.Create,
         ["op", "add", ..] => OperationChange.Add,
@@ -35,26 +35,26 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
     internal override EditFault? Change(ref YamlMapping file)
     {
         _notes.Clear();
-        if (Words is ["create", var id, var agent, ..] && CreateResource.WhyTaken(file, id, agent) is { } taken)
-            return taken;
+        if (Words is ["create", var id, var agent, ..] && CreateResource.CheckIdIsFree(file, id, agent) is { } idInUse)
+            return idInUse;
         var draft = new FileDraft(file, Words);
-        var operations = new OperationEdit(file, Operations, AdvisedTimeouts, _notes);
+        var operationEdit = new OperationEdit(file, OperationChangeKind, AdvisedTimeouts, _notes);
         try
         {
             // A draft starts without operations, so a removal needs the existing ones to be copied in first.
             if (Words is ["op", "remove" or "delete", var name, ..] && draft.Find(name) is { } primitive)
-                primitive.Part("operations").Add(operations.Present(primitive));
+                primitive.GetOrAddChild("operations").Add(operationEdit.GetExistingOperations(primitive));
             draft.Apply(
                 "resource", (words, flags) => new PcsResourceCommands(words, flags, draft.Pcs).Apply(isDevice: false));
-            file = new ResourceWriteBack(file, draft, Edit, _notes).Run();
+            file = new ResourceWriteBack(file, draft, EditOperations, _notes).Run();
             return null;
         }
         catch (CibFault fault)
         {
-            return draft.Explain(fault);
+            return draft.ToEditFault(fault);
         }
 
-        YamlMapping Edit(XElement primitive, YamlMapping resource) =>
-            primitive.Element("operations") is null ? resource : operations.Apply(primitive, resource);
+        YamlMapping EditOperations(XElement primitive, YamlMapping resource) =>
+            primitive.Element("operations") is null ? resource : operationEdit.Apply(primitive, resource);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class ResourceWriteBack(
         "promoted-node-max", .. ResourceOptions.Clone.Options.Select(option => option.Name),
     ];
 
-    private static readonly string[] Flags =
+    private static readonly string[] BooleanKeys =
     [
         "globally-unique", "promotable", "interleave", "ordered", "notify", "allow-migrate", "critical", "is-managed",
         "maintenance",
@@ -29,21 +29,21 @@ internal sealed class ResourceWriteBack(
     /// <exception cref="CibFault">The file cannot express the result.</exception>
     public YamlMapping Run()
     {
-        var written = new OrderedDictionary<string, YamlMapping>(StringComparer.Ordinal);
-        foreach (var resource in draft.Pcs.Section("resources").Elements().Select(WriteTop))
-            written[resource.TextOf("id")] = resource;
-        var drafted = draft.Drafted.Select(each => each.TextOf("id")).ToHashSet();
+        var updatedEntries = new OrderedDictionary<string, YamlMapping>(StringComparer.Ordinal);
+        foreach (var resource in draft.Pcs.Section("resources").Elements().Select(BuildTopLevelEntry))
+            updatedEntries[resource.TextOf("id")] = resource;
+        var draftedIds = draft.CopiedEntries.Select(each => each.TextOf("id")).ToHashSet();
         List<YamlNode> items = [];
         foreach (var item in file.ItemsOf("resources"))
         {
             var id = (item as YamlMapping)?.TextOf("id") ?? "";
-            if (!drafted.Contains(id)) items.Add(item);
-            else if (written.Remove(id, out var changed)) items.Add(changed);
+            if (!draftedIds.Contains(id)) items.Add(item);
+            else if (updatedEntries.Remove(id, out var changed)) items.Add(changed);
         }
 
-        var next = file.PutItems("resources", [.. items, .. written.Values]);
-        var isAnyGone = drafted.Except(ResourceTree.IdsOf(next)).Any();
-        return isAnyGone ? DeleteResource.WithoutReferences(next, file) : next;
+        var updatedFile = file.PutItems("resources", [.. items, .. updatedEntries.Values]);
+        var isAnyDeleted = draftedIds.Except(ResourceTree.IdsOf(updatedFile)).Any();
+        return isAnyDeleted ? DeleteResource.WithoutReferences(updatedFile, file) : updatedFile;
     }
 
     /// <summary>Converts Pacemaker's alternative spellings of a meta attribute to those of a cluster file.</summary>
@@ -51,9 +51,10 @@ internal sealed class ResourceWriteBack(
     {
         "master-max" => ("promoted-max", value),
         "master-node-max" => ("promoted-node-max", value),
-        "failure-timeout" when CibValue.Time(value) is { } time => (name, TimeText.Write(time)),
-        "target-role" when CibValue.RoleOf(value) is { } role => (name, $"{role}"),
-        _ when Flags.Contains(name) && CibValue.Flag(value) is { } flag => (name, flag ? "true" : "false"),
+        "failure-timeout" when CibValue.ParseDuration(value) is { } time => (name, TimeText.Write(time)),
+        "target-role" when CibValue.ParseRole(value) is { } role => (name, $"{role}"),
+        _ when BooleanKeys.Contains(name) && CibValue.ParseBoolean(value) is { } flag =>
+            (name, flag ? "true" : "false"),
         _ => (name, value),
     };
 
@@ -64,9 +65,9 @@ internal sealed class ResourceWriteBack(
     {
         foreach (var (node, score) in (member.Find(key) as YamlMapping)?.Entries ?? [])
         {
-            var own = group.Find(key) as YamlMapping;
-            var name = own?.KeyOfNode(node.Value) ?? node.Value;
-            var groupScore = Score.Parse(own?.TextOf(name) ?? "") ?? 0;
+            var groupScores = group.Find(key) as YamlMapping;
+            var name = groupScores?.KeyOfNode(node.Value) ?? node.Value;
+            var groupScore = Score.Parse(groupScores?.TextOf(name) ?? "") ?? 0;
             var memberScore = Score.Parse((score as YamlScalar)?.Value ?? "") ?? 0;
             group = group.Put(key, name, ScoreText.Write(Score.Add(groupScore, memberScore)));
         }
@@ -75,36 +76,38 @@ internal sealed class ResourceWriteBack(
     }
 
     /// <summary>Returns the entry for a top-level element. A clone and the resource in it share one entry.</summary>
-    private YamlMapping WriteTop(XElement element)
+    private YamlMapping BuildTopLevelEntry(XElement element)
     {
-        if (IsResource(element)) return Write(element, isCloned: false);
+        if (IsResource(element)) return BuildEntry(element, isCloned: false);
         var inner = element.Elements().Single(IsResource);
-        var id = inner.Text("id");
-        if (element.Text("id") != $"{id}-{element.Name}" && element.Text("id") != $"{id}-clone")
-            throw CibWord.Of(element).Fault(
-                $"a clone has no id of its own; leave '{element.Text("id")}' out, and call the clone {id} or "
+        var id = inner.AttributeText("id");
+        if (element.AttributeText("id") != $"{id}-{element.Name}" && element.AttributeText("id") != $"{id}-clone")
+            throw CibWord.SourceOf(element).Fault(
+                $"a clone has no id of its own; leave '{element.AttributeText("id")}' out, and call the clone {id} or "
                 + $"{id}-clone");
-        RefuseOperations(element);
-        var resource = WithMeta(Write(inner, isCloned: true), element, isCloned: true);
+        RejectOperations(element);
+        var resource = WithMeta(BuildEntry(inner, isCloned: true), element, isCloned: true);
         if (element.Name == "master") resource = resource.Put("clone", "promotable", "true");
         if (resource.Find("clone") is null && resource.TextOf("agent") != ResourceOptions.DatabaseAgent)
             resource = resource.Put("clone", new YamlMapping(Place: default, Entries: []));
-        return WithNeedsOfAgent(resource, draft.OriginOf(inner));
+        return WithRequiredOnFail(resource, draft.OriginOf(inner));
     }
 
-    private YamlMapping Write(XElement element, bool isCloned)
+    private YamlMapping BuildEntry(XElement element, bool isCloned)
     {
-        var resource = draft.OriginOf(element) ?? Begin(element);
-        foreach (var (name, value) in draft.ChangesOf(element, FileDraft.Parameters))
+        var resource = draft.OriginOf(element) ?? CreateEntry(element);
+        foreach (var (name, value) in draft.GetChangedPairs(element, FileDraft.ParameterSetName))
             resource = WithParameter(resource, name, value, isNew: draft.OriginOf(element) is null);
         resource = element.Name == "group" ? WithMembers(resource, element) : editOperations(element, resource);
         return WithMeta(resource, element, isCloned);
     }
 
-    private static YamlMapping Begin(XElement element)
+    private static YamlMapping CreateEntry(XElement element)
     {
-        var agent = string.Join(':', new[] { "class", "provider", "type" }.Select(element.Text).Where(it => it != ""));
-        return new MappingBuilder().Add("id", element.Text("id")).AddUnless(agent == "", "agent", agent).Mapping;
+        var agent = string.Join(
+            ':', new[] { "class", "provider", "type" }.Select(element.AttributeText).Where(part => part != ""));
+        return new MappingBuilder().Add("id", element.AttributeText("id"))
+            .AddUnless(agent == "", "agent", agent).Mapping;
     }
 
     /// <summary>
@@ -125,9 +128,9 @@ internal sealed class ResourceWriteBack(
 
     private YamlMapping WithMembers(YamlMapping group, XElement element)
     {
-        RefuseOperations(element);
+        RejectOperations(element);
         List<YamlNode> members = [];
-        foreach (var member in element.Elements("primitive").Select(each => Write(each, isCloned: false)))
+        foreach (var member in element.Elements("primitive").Select(each => BuildEntry(each, isCloned: false)))
         {
             group = AddScores(group, member, "prefer");
             group = AddScores(group, member, "avoid");
@@ -139,11 +142,11 @@ internal sealed class ResourceWriteBack(
 
     private YamlMapping WithMeta(YamlMapping resource, XElement element, bool isCloned)
     {
-        foreach (var change in draft.ChangesOf(element, FileDraft.Meta))
+        foreach (var change in draft.GetChangedPairs(element, FileDraft.MetaSetName))
         {
             var (name, value) = Normalise(change.Name, change.Value);
             if (!isCloned && CloneKeys.Contains(name) && element.Name == "primitive")
-                throw CibWord.Of(element).Fault(
+                throw CibWord.SourceOf(element).Fault(
                     $"'{name}' is an option of a clone; write it behind 'clone' or 'promotable'");
             resource = resource.Put(isCloned && CloneKeys.Contains(name) ? "clone" : "meta", name, value);
         }
@@ -155,21 +158,22 @@ internal sealed class ResourceWriteBack(
     /// Adds <c>on-fail=demote</c> to a resource that has just become promotable, if its agent needs that and the
     /// monitor has only the default response. See <see cref="AgentNeeds"/>.
     /// </summary>
-    private YamlMapping WithNeedsOfAgent(YamlMapping resource, YamlMapping? previous)
+    private YamlMapping WithRequiredOnFail(YamlMapping resource, YamlMapping? previous)
     {
-        var hasResponse = (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
+        var hasCustomOnFail =
+            (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
         var needsDemote = AgentNeeds.LacksDemote(ResourceOptions.Defaults with { Agent = resource.TextOf("agent") });
-        if (!needsDemote || hasResponse || !IsPromotable(resource) || IsPromotable(previous)) return resource;
-        notes.Add($"the monitor of {resource.TextOf("id")} got on-fail=demote: {AgentNeeds.WhyDemote}");
+        if (!needsDemote || hasCustomOnFail || !IsPromotable(resource) || IsPromotable(previous)) return resource;
+        notes.Add($"the monitor of {resource.TextOf("id")} got on-fail=demote: {AgentNeeds.DemoteReason}");
         return resource.Put("on-fail", "monitor", "demote");
 
         static bool IsPromotable(YamlMapping? each) =>
             (each?.Find("clone") as YamlMapping)?.FlagOf("promotable") == true;
     }
 
-    private static void RefuseOperations(XElement element)
+    private static void RejectOperations(XElement element)
     {
         if (element.Element("operations") is not null)
-            throw CibWord.Of(element).Fault($"a {element.Name} has no operations; name a resource in it");
+            throw CibWord.SourceOf(element).Fault($"a {element.Name} has no operations; name a resource in it");
     }
 }

@@ -18,21 +18,22 @@ internal sealed partial class BundleExport
     private BundleExport(UniqueClone bundle, Resource engine)
     {
         _bundle = bundle;
-        var options = Options().Match(Parameter("run_opts") ?? "").Groups;
-        var ports = options["port"].Captures.Select((each, i) => Port(each.Value.Split(':'), i)).ToList();
-        var folders = options["folder"].Captures.Select((each, i) => Folder(each.Value.Split(':'), i)).ToList();
+        var options = RunOptionsPattern().Match(GetParameter("run_opts") ?? "").Groups;
+        var ports = options["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
+        var storageMappings =
+            options["folder"].Captures.Select((each, i) => CreateStorageMapping(each.Value.Split(':'), i)).ToList();
         XElement[] parts =
         [
-            Element(
-                engine.Agent.Split(':')[^1], ("image", Parameter("image")), ("replicas", $"{bundle.Max}"),
+            CreateElement(
+                engine.Agent.Split(':')[^1], ("image", GetParameter("image")), ("replicas", $"{bundle.Max}"),
                 ("replicas-per-host", $"{bundle.NodeMax}"), ("network", options["net"].Value),
-                ("run-command", Parameter("run_cmd")), ("options", options["rest"].Value)),
+                ("run-command", GetParameter("run_cmd")), ("options", options["rest"].Value)),
             new("network", bundle.Network.Select(each => new XAttribute(each.Key, each.Value)), ports),
-            new("storage", folders),
+            new("storage", storageMappings),
         ];
         _parts = Array.FindAll(parts, each => each.HasAttributes || each.HasElements);
 
-        string? Parameter(string name) => engine.Parameters.FirstOrDefault(each => each.Key == name).Value;
+        string? GetParameter(string name) => engine.Parameters.FirstOrDefault(each => each.Key == name).Value;
     }
 
     public string Id => _bundle.Id;
@@ -41,7 +42,7 @@ internal sealed partial class BundleExport
     /// Returns the bundles that are exported as Pacemaker bundles. The others lose less if they are exported as clones
     /// or as separate resources.
     /// </summary>
-    public static List<BundleExport> In(ClusterConfiguration cluster) =>
+    public static List<BundleExport> FindExportable(ClusterConfiguration cluster) =>
     [
         .. from first in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
            where first is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
@@ -49,7 +50,8 @@ internal sealed partial class BundleExport
            where IsExportableContainer(engine, first.Owner.Id)
            let export = new BundleExport(first.Owner, engine)
            // Pacemaker would not expand a remaining placeholder, such as that of the instance number.
-           where !export._parts.Any(part => part.DescendantsAndSelf().Attributes().Any(it => it.Value.Contains("${")))
+           where !export._parts
+               .Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")))
            select export,
     ];
 
@@ -59,16 +61,17 @@ internal sealed partial class BundleExport
     /// </summary>
     public void ReplaceCloneIn(XElement cib)
     {
-        var name = Id + SchedulerModel.CloneEnding;
-        if (cib.Descendants("clone").FirstOrDefault(each => ClusterFiles.IdOf(each) == name) is not { } clone) return;
+        var cloneId = Id + SchedulerModel.CloneEnding;
+        if (cib.Descendants("clone").FirstOrDefault(each => ClusterFiles.IdOf(each) == cloneId) is not { } clone)
+            return;
         // Drop the members' stickiness, which only divides the group's stickiness between the address and the
         // container.
         clone.Descendants("primitive").Descendants("nvpair")
-            .Where(each => ClusterFiles.Text(each, "name") == "resource-stickiness").Remove();
+            .Where(each => ClusterFiles.GetAttribute(each, "name") == "resource-stickiness").Remove();
         var meta = clone.Elements("group").Descendants("meta_attributes").Where(each => each.HasElements).ToList();
         clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _parts, meta));
-        foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References))
-            if (each.Value == name)
+        foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.GetResourceReferences))
+            if (each.Value == cloneId)
                 each.Value = Id;
     }
 
@@ -80,29 +83,30 @@ internal sealed partial class BundleExport
         && engine.Parameters.All(each => Leftovers.Matches("image allow_pull run_* mount_points", each.Key));
 
     /// <summary>Converts the parts of <c>HOST_PORT:CONTAINER_PORT</c> to a mapping of a port or range.</summary>
-    private XElement Port(string[] parts, int number) => parts[0].Contains('-')
-        ? Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("range", parts[0]))
-        : Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("port", parts[0]), ("internal-port", parts[1]));
+    private XElement CreatePortMapping(string[] parts, int number) => parts[0].Contains('-')
+        ? CreateElement("port-mapping", ("id", $"_{Id}-port-{number}"), ("range", parts[0]))
+        : CreateElement(
+            "port-mapping", ("id", $"_{Id}-port-{number}"), ("port", parts[0]), ("internal-port", parts[1]));
 
     /// <summary>Converts the parts of <c>SOURCE:TARGET[:OPTIONS]</c> to a storage mapping.</summary>
-    private XElement Folder(string[] parts, int number)
+    private XElement CreateStorageMapping(string[] parts, int number)
     {
         // A source that ends in the replica's name is Pacemaker's per-replica directory under source-dir-root.
         var source = parts[0].Split($"/{Id}-${{instance}}") is [var root, ""]
             ? ("source-dir-root", root)
             : ("source-dir", parts[0]);
-        return Element(
+        return CreateElement(
             "storage-mapping", ("id", $"_{Id}-folder-{number}"), source, ("target-dir", parts[1]),
             ("options", parts.ElementAtOrDefault(2)));
     }
 
     /// <summary>Creates an element with the attributes whose values are not empty.</summary>
-    private static XElement Element(string name, params (string Key, string? Value)[] attributes) => new(
+    private static XElement CreateElement(string name, params (string Key, string? Value)[] attributes) => new(
         name, attributes.Select(each => each.Value is [_, ..] value ? new XAttribute(each.Key, value) : null));
 
     /// <summary>Splits <c>run_opts</c> into the network, ports (-p), volumes (-v) and remaining options.</summary>
     [GeneratedRegex(
         @"^(--net=(?<net>\S+) ?)?(-p (\$\{address\}:)?(?<port>[\d-]+:[\d-]+)( |$))*"
         + @"(-v (?<folder>/[^\s:]*(:[^\s:]+){1,2})( |$))*(?<rest>.*)", RegexOptions.Singleline)]
-    private static partial Regex Options();
+    private static partial Regex RunOptionsPattern();
 }

@@ -13,7 +13,7 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterExport
 {
     /// <summary>The cluster properties that only Ocf knows, separated by blanks. They are not exported.</summary>
-    private const string OwnProperties =
+    private const string OcfOnlyProperties =
         "client-sessions fence-loop-window fencing-disarmed impaired-node-waits initial-cluster-state routers "
         + "sick-node-handover";
 
@@ -25,14 +25,14 @@ internal sealed class ClusterExport
         var ids = new ExportedIds(cluster, _warnings);
         cluster = ids.RenameDevicesAndAlerts();
         var fencing = new FencingExport(cluster);
-        var cib = Describe(fencing);
+        var cib = BuildCib(fencing);
         Corosync = CorosyncWriter.Write(cluster);
-        Sbd = fencing.SbdFile();
-        var back = ImportedCluster.Read(("", cib.ToString()), ("", Corosync), ("", Sbd ?? "")).Cluster;
-        _warnings.AddRange(ExportLosses.Between(cluster, back));
+        Sbd = fencing.BuildSbdFile();
+        var reimported = ImportedCluster.Read(("", cib.ToString()), ("", Corosync), ("", Sbd ?? "")).Cluster;
+        _warnings.AddRange(ExportLosses.Compare(cluster, reimported));
         ids.RenameResources(cib);
         Cib = cib + "\n";
-        Notes = [.. fencing.Notes(), .. NotesOn(cluster)];
+        Notes = [.. fencing.GetMigrationNotes(), .. GetMigrationNotes(cluster)];
     }
 
     public string Cib { get; }
@@ -48,48 +48,52 @@ internal sealed class ClusterExport
     /// <summary>Further steps that a migration to Pacemaker needs.</summary>
     public IReadOnlyList<string> Notes { get; }
 
-    private static XElement Describe(FencingExport fencing)
+    private static XElement BuildCib(FencingExport fencing)
     {
         var cluster = fencing.Cluster;
-        var bundles = BundleExport.In(cluster);
-        var input = ExportedCluster.Of(cluster, ResourceExport.Of(cluster), [.. bundles.Select(each => each.Id)]);
+        var bundles = BundleExport.FindExportable(cluster);
+        var input =
+            ExportedCluster.Build(cluster, ResourceExport.Describe(cluster), [.. bundles.Select(each => each.Id)]);
         var options = input.Options.SelectMany(block => block.Values)
-            .Where(each => !Leftovers.Matches(OwnProperties, each.Key)).Select(each => (each.Key, each.Value));
-        var cib = CibWriter.Tree(cluster, input with
+            .Where(each => !Leftovers.Matches(OcfOnlyProperties, each.Key)).Select(each => (each.Key, each.Value));
+        var cib = CibWriter.BuildTree(cluster, input with
         {
-            Options = [ExportedCluster.Block([.. fencing.Options(), .. options])],
-            Nodes = cluster.AllNodes.Select(id => Node(input.Nodes.First(each => each.Name == cluster.NameOf(id)), id)),
+            Options = [ExportedCluster.CreateBlock([.. fencing.GetClusterOptions(), .. options])],
+            Nodes = cluster.AllNodes
+                .Select(id => AdaptNode(input.Nodes.First(each => each.Name == cluster.NameOf(id)), id)),
             Resources =
             [
-                .. cluster.RemoteNodes.Select(id => Connection(cluster.Nodes[id.Index])),
-                .. input.Resources.Select(each => ResourceExport.WithoutOwnOptions(each, cluster)),
+                .. cluster.RemoteNodes.Select(id => CreateRemoteConnection(cluster.Nodes[id.Index])),
+                .. input.Resources.Select(each => ResourceExport.WithoutOcfOnlyOptions(each, cluster)),
             ],
         });
         foreach (var bundle in bundles) bundle.ReplaceCloneIn(cib);
         // Use the standard id. Pacemaker's tools change only that set, and a second set could override it.
-        cib.Descendants("cluster_property_set").Single().SetAttributeValue("id", ClusterImport.Bootstrap);
+        cib.Descendants("cluster_property_set").Single().SetAttributeValue("id", ClusterImport.BootstrapSetId);
         // With an empty status section, crm_verify considers all nodes lost and fails.
         cib.Elements("status").Remove();
-        Check(cib);
+        Validate(cib);
         return cib;
 
         // A member's id is its Corosync node id, which starts at 1.
-        static NodeDefinition Node(NodeDefinition node, Kernel.NodeId id) =>
+        static NodeDefinition AdaptNode(NodeDefinition node, Kernel.NodeId id) =>
             node.IsAttached ? node with { Kind = NodeKind.Remote } : node with { Id = $"{id.Index + 1}" };
     }
 
     /// <summary>Returns the resource through which Pacemaker connects to a remote node.</summary>
-    private static ResourceDefinition Connection(NodeConfiguration node) => new(ResourceKind.Primitive, node.Name)
-    {
-        Class = "ocf",
-        Provider = "pacemaker",
-        Type = "remote",
-        Parameters = [ExportedCluster.Block([("server", node.Addresses.FirstOrDefault(node.Name))])],
-        Operations =
-            [new(Id: "", "monitor", IntervalMs: 30_000, Role.Unknown, Enabled: true, OnFail: null, "30s", Meta: [])],
-    };
+    private static ResourceDefinition CreateRemoteConnection(NodeConfiguration node) =>
+        new(ResourceKind.Primitive, node.Name)
+        {
+            Class = "ocf",
+            Provider = "pacemaker",
+            Type = "remote",
+            Parameters = [ExportedCluster.CreateBlock([("server", node.Addresses.FirstOrDefault(node.Name))])],
+            Operations =
+                [new(
+                    Id: "", "monitor", IntervalMs: 30_000, Role.Unknown, Enabled: true, OnFail: null, "30s", Meta: [])],
+        };
 
-    private static void Check(XElement cib)
+    private static void Validate(XElement cib)
     {
         // Reject a clone that lists several instances. Exported as separate clones, all of them would be promoted.
         foreach (var clone in cib.Descendants("clone"))
@@ -98,13 +102,14 @@ internal sealed class ClusterExport
                     $"the instances of {ClusterFiles.IdOf(clone)[..^SchedulerModel.CloneEnding.Length]} differ and "
                     + "have roles, which no clone of Pacemaker can; give them the same parameters and constraints");
         foreach (var each in cib.Descendants().Attributes())
-            if (each.Parent is { } place && !each.Value.All(it => XmlConvert.IsXmlChar(it) || char.IsSurrogate(it)))
+            if (each.Parent is { } element
+                && !each.Value.All(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character)))
                 throw new XmlException(
-                    $"'{place.Attribute("name")?.Value ?? place.Name.LocalName}' has a control character, which XML "
+                    $"'{element.Attribute("name")?.Value ?? element.Name.LocalName}' has a control character, which XML "
                     + "cannot hold; remove it");
     }
 
-    private static IEnumerable<string> NotesOn(ClusterConfiguration cluster)
+    private static IEnumerable<string> GetMigrationNotes(ClusterConfiguration cluster)
     {
         if (cluster.Groups.Any(group => group is { Stickiness: 0, CloneOptions: null, TotalStickiness: 1 }))
             yield return "without a resource-stickiness Pacemaker moves resources to balance the nodes, which Ocf "

@@ -11,80 +11,85 @@ internal static class CorosyncWriter
         var (token, consensus, join) = cluster.Timing;
         string[] lines =
         [
-            .. Section(
+            .. FormatSection(
                 "totem", "version: 2", $"cluster_name: {cluster.Name}", "transport: knet", "crypto_cipher: aes256",
-                "crypto_hash: sha256", Time("token", token), "token_coefficient: 0", Time("consensus", consensus),
-                Time("join", join)),
+                "crypto_hash: sha256", FormatMilliseconds("token", token), "token_coefficient: 0",
+                FormatMilliseconds("consensus", consensus),
+                FormatMilliseconds("join", join)),
             "",
-            .. Section("nodelist", cluster.MemberNodes.Select(id => Node(cluster, id)).SelectMany(each => each)),
+            .. FormatSection(
+                "nodelist", cluster.MemberNodes.Select(id => NodeSection(cluster, id)).SelectMany(each => each)),
             "",
-            .. Section("quorum", Quorum(cluster)),
+            .. FormatSection("quorum", QuorumLines(cluster)),
         ];
         return string.Join('\n', lines) + "\n";
     }
 
-    private static string[] Node(ClusterConfiguration cluster, NodeId id)
+    private static string[] NodeSection(ClusterConfiguration cluster, NodeId id)
     {
         var node = cluster.Nodes[id.Index];
-        return Section("node",
+        return FormatSection("node",
         [
             $"name: {node.Name}", $"nodeid: {id.Index + 1}", $"quorum_votes: {node.Votes}",
             .. node.Addresses.DefaultIfEmpty(node.Name).Select((address, ring) => $"ring{ring}_addr: {address}"),
         ]);
     }
 
-    private static List<string> Quorum(ClusterConfiguration cluster)
+    private static List<string> QuorumLines(ClusterConfiguration cluster)
     {
         var quorum = cluster.Quorum;
         List<string> lines = ["provider: corosync_votequorum", $"wait_for_all: {(quorum.Waits ? 1 : 0)}"];
         if (quorum.TwoNode) lines.Add("two_node: 1");
         if (quorum.AutoTieBreaker is { Nodes: var nodes })
-            lines.AddRange("auto_tie_breaker: 1", $"auto_tie_breaker_node: {string.Join(' ', nodes.Select(IdOf))}");
+            lines.AddRange(
+                "auto_tie_breaker: 1", $"auto_tie_breaker_node: {string.Join(' ', nodes.Select(FormatNodeId))}");
         if (quorum.LastManStanding is { Window: var window })
-            lines.AddRange("last_man_standing: 1", Time("last_man_standing_window", window));
+            lines.AddRange("last_man_standing: 1", FormatMilliseconds("last_man_standing_window", window));
         if (quorum.Device is not { } device) return lines;
         var isLms = device.Algorithm == DeviceAlgorithm.Lms;
         // With the last-man-standing algorithm, any one vote plus the device's votes must make a quorum.
         var votes = isLms ? cluster.MemberNodes.Select(id => cluster.Nodes[id.Index].Votes).Sum() - 1 : 1;
-        lines.AddRange(Section("device",
+        lines.AddRange(FormatSection("device",
         [
-            "model: net", $"votes: {votes}", Time("timeout", device.Timeout), Time("sync_timeout", device.Timeout),
-            .. Section(
+            "model: net", $"votes: {votes}", FormatMilliseconds("timeout", device.Timeout),
+            FormatMilliseconds("sync_timeout", device.Timeout),
+            .. FormatSection(
                 "net", $"host: {device.Arbiter.Host}", $"algorithm: {(isLms ? "lms" : "ffsplit")}",
-                $"tie_breaker: {IdOf(device.TieBreaker)}"),
-            .. Heuristics(device.Heuristics),
+                $"tie_breaker: {FormatNodeId(device.TieBreaker)}"),
+            .. HeuristicsSection(device.Heuristics),
         ]));
         return lines;
 
-        string IdOf(string name) => cluster.FindNode(name) is { } id ? $"{id.Index + 1}" : name;
+        string FormatNodeId(string name) => cluster.FindNode(name) is { } id ? $"{id.Index + 1}" : name;
     }
 
     /// <summary>
     /// Returns the <c>heuristics</c> section. A value must fit on one line, so a multi-line script is left out.
     /// </summary>
-    private static string[] Heuristics(HeuristicsOptions options) => options.Commands.Count == 0 ? [] : Section(
-        "heuristics",
-        [
-            $"mode: {options.Mode}".ToLowerInvariant(), Time("timeout", options.Timeout),
-            Time("interval", options.Interval),
-            .. options.Commands.Where(each => !each.Value.Trim().Any(char.IsControl))
-                .Select(each => $"exec_{each.Key}: {Command(each.Value.Trim())}"),
-        ]);
+    private static string[] HeuristicsSection(HeuristicsOptions options) =>
+        options.Commands.Count == 0 ? [] : FormatSection(
+            "heuristics",
+            [
+                $"mode: {options.Mode}".ToLowerInvariant(), FormatMilliseconds("timeout", options.Timeout),
+                FormatMilliseconds("interval", options.Interval),
+                .. options.Commands.Where(each => !each.Value.Trim().Any(char.IsControl))
+                    .Select(each => $"exec_{each.Key}: {FormatCommand(each.Value.Trim())}"),
+            ]);
 
     /// <summary>
     /// Wraps a command in <c>/bin/sh -c</c> where needed, because Corosync starts no shell and does not search the
     /// path.
     /// </summary>
-    private static string Command(string line)
+    private static string FormatCommand(string line)
     {
-        var needsNoShell = line.StartsWith('/') && QuorumImport.ForShell(line) == line;
+        var needsNoShell = line.StartsWith('/') && QuorumImport.RequoteForShell(line) == line;
         if (needsNoShell) return line;
         var escaped = line.Replace(@"\", @"\\").Replace("\"", "\\\"");
         return $"/bin/sh -c \"{escaped}\"";
     }
 
-    private static string Time(string key, TimeSpan time) => $"{key}: {(long)time.TotalMilliseconds}";
+    private static string FormatMilliseconds(string key, TimeSpan time) => $"{key}: {(long)time.TotalMilliseconds}";
 
-    private static string[] Section(string name, params IEnumerable<string> lines) =>
+    private static string[] FormatSection(string name, params IEnumerable<string> lines) =>
         [$"{name} {{", .. lines.Select(line => "    " + line), "}"];
 }

@@ -14,7 +14,7 @@ internal static class ExportLosses
     /// <summary>
     /// The paths of settings that a file can express in several ways. They are compared in the form that Ocf acts on.
     /// </summary>
-    private const string Restated = "constraints.* resources.*.prefer.* resources.*.resource-stickiness "
+    private const string NormalizedPaths = "constraints.* resources.*.prefer.* resources.*.resource-stickiness "
         + "fencing.*.delay.* fencing.*.target-delay.* fencing.*.targets nodes.*.number quorum.wait-for-all";
 
     /// <summary>The first row that matches a path explains the difference.</summary>
@@ -36,13 +36,14 @@ internal static class ExportLosses
     ];
 
     /// <summary>Returns one warning for each setting that the export loses, changes, or writes in vain.</summary>
-    public static IEnumerable<string> Between(ClusterConfiguration cluster, ClusterConfiguration back)
+    public static IEnumerable<string> Compare(ClusterConfiguration cluster, ClusterConfiguration reimported)
     {
-        var before = Meaning(cluster);
-        var after = Meaning(back);
+        var before = ListNormalizedSettings(cluster);
+        var after = ListNormalizedSettings(reimported);
         var lost = before.Except(after).ToLookup(each => each.Path);
         var added = after.Except(before).ToLookup(each => each.Path);
-        foreach (var path in lost.Concat(added).Select(same => same.Key).Distinct().Order(StringComparer.Ordinal))
+        foreach (var path in lost.Concat(added).Select(settings => settings.Key).Distinct()
+            .Order(StringComparer.Ordinal))
         {
             var reason = Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
                 .FirstOrDefault();
@@ -59,24 +60,24 @@ internal static class ExportLosses
 
         string DescribeChange(string path)
         {
-            if (!added.Contains(path)) return $"{path}={Shown(lost[path])} is lost";
-            if (!lost.Contains(path)) return $"{path} becomes {Shown(added[path])}";
-            return $"{path}={Shown(lost[path])} becomes {Shown(added[path])}";
+            if (!added.Contains(path)) return $"{path}={FormatValues(lost[path])} is lost";
+            if (!lost.Contains(path)) return $"{path} becomes {FormatValues(added[path])}";
+            return $"{path}={FormatValues(lost[path])} becomes {FormatValues(added[path])}";
         }
 
-        static string Shown(IEnumerable<Setting> same) =>
-            string.Join(", ", same.Select(each => each.Shown.ReplaceLineEndings(" ")));
+        static string FormatValues(IEnumerable<Setting> settings) =>
+            string.Join(", ", settings.Select(each => each.Shown.ReplaceLineEndings(" ")));
     }
 
     /// <summary>Lists a cluster's settings so that equivalent spellings give equal entries.</summary>
-    private static List<Setting> Meaning(ClusterConfiguration cluster) =>
+    private static List<Setting> ListNormalizedSettings(ClusterConfiguration cluster) =>
     [
-        .. SettingList.Of(cluster).All.Where(each => !Leftovers.Matches(Restated, each.Path)),
-        .. OfOptions(cluster).Concat(OfConstraints(cluster))
+        .. SettingList.Of(cluster).All.Where(each => !Leftovers.Matches(NormalizedPaths, each.Path)),
+        .. NormalizeOptions(cluster).Concat(NormalizeConstraints(cluster))
             .Select(each => new Setting(IsVital: true, each.Path, each.Value)),
     ];
 
-    private static IEnumerable<(string Path, string Value)> OfOptions(ClusterConfiguration cluster)
+    private static IEnumerable<(string Path, string Value)> NormalizeOptions(ClusterConfiguration cluster)
     {
         yield return ("quorum.wait-for-all", cluster.Quorum.Waits ? "true" : "false");
         foreach (var group in cluster.Groups)
@@ -92,51 +93,52 @@ internal static class ExportLosses
             foreach (var target in device.Targets)
             {
                 var level = new FencingLevel(target, [device]);
-                var waits = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, draw: 0)).Distinct()
+                var delays = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, draw: 0)).Distinct()
                     .Order();
-                if (waits.Any(wait => wait > TimeSpan.Zero))
+                if (delays.Any(delay => delay > TimeSpan.Zero))
                     yield return (
                         $"fencing.{device.Id}.target-delay.{cluster.NameOf(target)}",
-                        string.Join(" or ", waits.Select(TimeText.Write)));
+                        string.Join(" or ", delays.Select(TimeText.Write)));
             }
         }
     }
 
-    private static IEnumerable<(string Path, string Value)> OfConstraints(ClusterConfiguration cluster)
+    private static IEnumerable<(string Path, string Value)> NormalizeConstraints(ClusterConfiguration cluster)
     {
         var input = ClusterDescription.Of(cluster);
-        foreach (var same in input.Locations.GroupBy(each => $"constraints.location.{Sentence(each)}"))
+        foreach (var locations in input.Locations.GroupBy(each => $"constraints.location.{DescribeLocation(each)}"))
         {
-            var sum = same.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
+            var sum = locations.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
             // In a symmetric cluster, a score of zero for a node has no effect.
-            if (sum != 0 || !cluster.Properties.SymmetricCluster || same.First().Node is null)
-                yield return (same.Key, ScoreText.Write(sum));
-            foreach (var each in same.Where(each => each.Discovery != LocationConstraint.Always))
-                yield return ($"{same.Key}.resource-discovery", each.Discovery);
+            if (sum != 0 || !cluster.Properties.SymmetricCluster || locations.First().Node is null)
+                yield return (locations.Key, ScoreText.Write(sum));
+            foreach (var each in locations.Where(each => each.Discovery != LocationConstraint.Always))
+                yield return ($"{locations.Key}.resource-discovery", each.Discovery);
         }
 
-        foreach (var it in input.TicketConstraints)
-            yield return ($"constraints.ticket.{Subject(it.Role, it.Resource)} needs {it.Ticket}", it.LossPolicy);
-        foreach (var it in input.Colocations)
+        foreach (var constraint in input.TicketConstraints)
+            yield return ($"constraints.ticket.{FormatRoleAndId(constraint.Role, constraint.Resource)} needs {constraint.Ticket}", constraint.LossPolicy);
+        foreach (var constraint in input.Colocations)
         {
-            var dependent = Subject(it.DependentRole, it.Dependent);
-            var primary = Subject(it.PrimaryRole, it.Primary);
-            var byAttribute = it.NodeAttribute is { } name ? $" by {name}" : "";
-            var influence = it.Influence == false ? " without influence" : "";
+            var dependent = FormatRoleAndId(constraint.DependentRole, constraint.Dependent);
+            var primary = FormatRoleAndId(constraint.PrimaryRole, constraint.Primary);
+            var byAttribute = constraint.NodeAttribute is { } name ? $" by {name}" : "";
+            var influence = constraint.Influence == false ? " without influence" : "";
             yield return (
                 $"constraints.colocation.{dependent} with " + primary,
-                ScoreText.Write(it.Score) + byAttribute + influence);
+                ScoreText.Write(constraint.Score) + byAttribute + influence);
         }
 
-        foreach (var it in input.Orders)
+        foreach (var constraint in input.Orders)
             yield return (
-                $"constraints.order.{it.FirstAction} {string.Join(" or ", it.Firsts)} then {it.ThenAction} {it.Then}",
-                $"{it.Kind}{(it.Symmetrical ? "" : ", not symmetrical")}");
+                $"constraints.order.{constraint.FirstAction} {string.Join(" or ", constraint.Firsts)} then {constraint.ThenAction} {constraint.Then}",
+                $"{constraint.Kind}{(constraint.Symmetrical ? "" : ", not symmetrical")}");
 
         // A member's score for a node is attributed to its group.
-        string Sentence(LocationConstraint location) => location.Rules is [var rule]
-            ? $"{Subject(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}".Trim()
-            : $"{Subject(location.Role, GroupOf(location.Resources[0]))} on {location.Node}";
+        string DescribeLocation(LocationConstraint location) => location.Rules is [var rule]
+            ? $"{FormatRoleAndId(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}"
+                .Trim()
+            : $"{FormatRoleAndId(location.Role, GroupOf(location.Resources[0]))} on {location.Node}";
 
         string GroupOf(string id)
         {
@@ -145,5 +147,5 @@ internal static class ExportLosses
         }
     }
 
-    private static string Subject(Role role, string id) => ConstraintImport.Word(role) + id;
+    private static string FormatRoleAndId(Role role, string id) => ConstraintImport.FormatRolePrefix(role) + id;
 }

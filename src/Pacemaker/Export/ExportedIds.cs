@@ -11,9 +11,9 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
 {
     private readonly HashSet<string> _usedIds =
     [
-        ClusterImport.Bootstrap, .. cluster.RemoteNodes.Select(cluster.NameOf),
-        .. from top in cluster.Groups
-           from each in (ResourceGroup[])[top, top.Instance?.Owner.Pattern ?? top]
+        ClusterImport.BootstrapSetId, .. cluster.RemoteNodes.Select(cluster.NameOf),
+        .. from topGroup in cluster.Groups
+           from each in (ResourceGroup[])[topGroup, topGroup.Instance?.Owner.Pattern ?? topGroup]
            from id in each.Members.Select(member => member.Id).Concat([each.Id, each.Id + SchedulerModel.CloneEnding])
            select id,
     ];
@@ -26,36 +26,37 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
     {
         var renamed = cluster.WithDevices(device => device with
         {
-            Id = Claim("fence device", device.Id, device.Agent == FencingDevice.WatchdogAgent ? "watchdog" : device.Id),
+            Id = ReserveId(
+                "fence device", device.Id, device.Agent == FencingDevice.WatchdogAgent ? "watchdog" : device.Id),
         });
         return renamed with
         {
-            Alerts = [.. cluster.Alerts.Select(alert => alert with { Id = Claim("alert", alert.Id, alert.Id) })],
+            Alerts = [.. cluster.Alerts.Select(alert => alert with { Id = ReserveId("alert", alert.Id, alert.Id) })],
         };
     }
 
     /// <summary>Renames the resources whose ids begin with a digit, and updates the constraints on them.</summary>
     public void RenameResources(XElement cib)
     {
-        var references = cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References)
+        var references = cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.GetResourceReferences)
             .ToLookup(each => each.Value);
         foreach (var id in cib.Descendants("resources").Descendants().Attributes("id"))
         {
             if (!char.IsAsciiDigit(id.Value[0])) continue;
             if (cluster.FindNode(id.Value) is not null)
                 throw new System.Xml.XmlException($"the remote node {id.Value} needs a name that begins with a letter");
-            var name = Claim("resource", id.Value, id.Value);
+            var name = ReserveId("resource", id.Value, id.Value);
             foreach (var each in references[id.Value].Append(id)) each.Value = name;
         }
     }
 
     /// <summary>
-    /// Reserves and returns a valid, unused id, by prefixing <paramref name="wanted"/> with the first word of
+    /// Reserves and returns a valid, unused id, by prefixing <paramref name="preferredId"/> with the first word of
     /// <paramref name="kind"/> as often as needed. Warns if the result differs from <paramref name="name"/>.
     /// </summary>
-    private string Claim(string kind, string name, string wanted)
+    private string ReserveId(string kind, string name, string preferredId)
     {
-        var id = wanted;
+        var id = preferredId;
         while (char.IsAsciiDigit(id[0]) || !_usedIds.Add(id)) id = $"{kind.Split(' ')[0]}-{id}";
         if (id != name) warnings.Add($"the {kind} {name} is called {id} in the CIB: Pacemaker cannot use its name");
         return id;

@@ -6,40 +6,41 @@ namespace Ocf.Pacemaker;
 /// Adapts fence devices, levels and options so that Pacemaker fences as Ocf does, and writes the SBD configuration. The
 /// latter is the reverse of <see cref="SbdImport"/>.
 /// </summary>
-internal sealed class FencingExport(ClusterConfiguration given)
+internal sealed class FencingExport(ClusterConfiguration original)
 {
     /// <summary>The cluster, with the fence devices and levels that go into the CIB.</summary>
-    public ClusterConfiguration Cluster { get; } = Adapt(given);
+    public ClusterConfiguration Cluster { get; } = AdaptDevices(original);
 
     /// <summary>Returns the cluster options that Pacemaker needs for watchdog fencing.</summary>
-    public IEnumerable<(string Name, string Value)> Options()
+    public IEnumerable<(string Name, string Value)> GetClusterOptions()
     {
-        if (given.Fencing.Any(device => device.IsWatchdog)) yield return ("have-watchdog", "true");
-        foreach (var device in given.Fencing.Where(each => each.Agent == FencingDevice.WatchdogAgent).Take(1))
-            yield return ("stonith-watchdog-timeout", ExportedCluster.Text(device.Timeout));
+        if (original.Fencing.Any(device => device.IsWatchdog)) yield return ("have-watchdog", "true");
+        foreach (var device in original.Fencing.Where(each => each.Agent == FencingDevice.WatchdogAgent).Take(1))
+            yield return ("stonith-watchdog-timeout", ExportedCluster.FormatDuration(device.Timeout));
     }
 
     /// <summary>Returns the text of SBD's configuration file, or null if the cluster needs no SBD.</summary>
-    public string? SbdFile()
+    public string? BuildSbdFile()
     {
-        if (given.Fencing.Where(each => each.IsWatchdog).MinBy(each => each.Timeout) is not { } device) return null;
-        var disks = given.Fencing.Where(each => each.IsPoisonPill).Select(each => Parameter(each, "disk")).Distinct();
-        var diskLine = disks.Any() ? $"SBD_DEVICE={Quote(string.Join(';', disks))}\n" : "";
+        if (original.Fencing.Where(each => each.IsWatchdog).MinBy(each => each.Timeout) is not { } device) return null;
+        var disks =
+            original.Fencing.Where(each => each.IsPoisonPill).Select(each => GetParameter(each, "disk")).Distinct();
+        var diskLine = disks.Any() ? $"SBD_DEVICE={QuoteForShell(string.Join(';', disks))}\n" : "";
         return diskLine
-            + $"SBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV={Quote(Parameter(device, "device") ?? "/dev/watchdog")}\n"
-            + $"SBD_WATCHDOG_TIMEOUT={Seconds(device) / 2}\n";
+            + $"SBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV={QuoteForShell(GetParameter(device, "device") ?? "/dev/watchdog")}\n"
+            + $"SBD_WATCHDOG_TIMEOUT={GetTimeoutSeconds(device) / 2}\n";
     }
 
-    public IEnumerable<string> Notes()
+    public IEnumerable<string> GetMigrationNotes()
     {
         // In 'sbd create', -1 is the watchdog timeout and -4 is msgwait, both in seconds.
-        foreach (var pill in given.Fencing.Where(each => each.IsPoisonPill))
+        foreach (var pill in original.Fencing.Where(each => each.IsPoisonPill))
             yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
-                + $"sbd -d {Quote(Parameter(pill, "disk") ?? "")} -1 {Seconds(pill) / 2} -4 {Seconds(pill)} create";
-        var unordered = given.AllNodes.Where(node =>
-            given.Topology.All(level => level.Target != node) && given.LevelsOf(node).Count > 1);
-        if (!unordered.IsEmpty)
-            yield return $"Pacemaker may try the fence devices of {string.Join(", ", unordered.Select(given.NameOf))} "
+                + $"sbd -d {QuoteForShell(GetParameter(pill, "disk") ?? "")} -1 {GetTimeoutSeconds(pill) / 2} -4 {GetTimeoutSeconds(pill)} create";
+        var nodesWithoutTopology = original.AllNodes.Where(node =>
+            original.Topology.All(level => level.Target != node) && original.LevelsOf(node).Count > 1);
+        if (!nodesWithoutTopology.IsEmpty)
+            yield return $"Pacemaker may try the fence devices of {string.Join(", ", nodesWithoutTopology.Select(original.NameOf))} "
                 + "in another order than that of the file; a 'fencing-topology' keeps it";
     }
 
@@ -48,9 +49,9 @@ internal sealed class FencingExport(ClusterConfiguration given)
     /// device without targets for any node, and would treat the fencing of one resource's path as the fencing of the
     /// whole node. The devices of each level are also sorted, because Pacemaker runs them in their listed order.
     /// </summary>
-    private static ClusterConfiguration Adapt(ClusterConfiguration cluster)
+    private static ClusterConfiguration AdaptDevices(ClusterConfiguration cluster)
     {
-        cluster = cluster.WithDevices(ForSbd);
+        cluster = cluster.WithDevices(ToSbdDevice);
         return cluster with
         {
             Fencing = [.. cluster.Fencing.Where(IsSafe)],
@@ -69,25 +70,26 @@ internal sealed class FencingExport(ClusterConfiguration given)
     /// timeout of fence_sbd is 1.2 times that, rounded up. A second is added if the result equals the default fencing
     /// timeout, because an import derives no msgwait from the default.
     /// </summary>
-    private static FencingDevice ForSbd(FencingDevice device)
+    private static FencingDevice ToSbdDevice(FencingDevice device)
     {
         if (!device.IsPoisonPill) return device.IsWatchdog ? device with { Reboots = true, Parameters = [] } : device;
-        var timeout = TimeSpan.FromSeconds((Seconds(device) * 6 + 4) / 5);
+        var timeout = TimeSpan.FromSeconds((GetTimeoutSeconds(device) * 6 + 4) / 5);
         return device with
         {
             Agent = "fence_sbd",
             Reboots = true,
             Parameters =
-                [new("devices", Parameter(device, "disk") ?? ""), new("power_timeout", $"{Seconds(device) + 1}")],
+                [new("devices", GetParameter(device, "disk") ?? ""),
+                    new("power_timeout", $"{GetTimeoutSeconds(device) + 1}")],
             Timeout = timeout + TimeSpan.FromSeconds(timeout == ClusterProperties.Default.FencingTimeout ? 1 : 0),
         };
     }
 
     /// <summary>Returns the timeout in whole seconds. It is at least 2, so that half of it is not zero.</summary>
-    private static long Seconds(FencingDevice device) => Math.Max(2, (long)device.Timeout.TotalSeconds);
+    private static long GetTimeoutSeconds(FencingDevice device) => Math.Max(2, (long)device.Timeout.TotalSeconds);
 
-    private static string? Parameter(FencingDevice device, string name) =>
+    private static string? GetParameter(FencingDevice device, string name) =>
         device.Parameters.FirstOrDefault(each => each.Key == name).Value;
 
-    private static string Quote(string text) => $"'{text.Replace("'", @"'\''")}'";
+    private static string QuoteForShell(string text) => $"'{text.Replace("'", @"'\''")}'";
 }

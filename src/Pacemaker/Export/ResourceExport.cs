@@ -10,21 +10,23 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class ResourceExport
 {
-    private const string Stickiness = "resource-stickiness";
+    private const string StickinessKey = "resource-stickiness";
     /// <summary>How much a monitor's interval is increased if another operation has the same one.</summary>
-    private const int StepMs = 1000;
+    private const int IntervalStepMs = 1000;
 
-    public static SchedulerInput Of(ClusterConfiguration cluster)
+    public static SchedulerInput Describe(ClusterConfiguration cluster)
     {
         var input = ClusterDescription.Of(cluster);
-        var defaultValue = cluster.Properties.Stickiness;
+        var defaultStickiness = cluster.Properties.Stickiness;
         return input with
         {
-            ResourceDefaults = defaultValue == 0 ? [] : [ExportedCluster.Block([(Stickiness, $"{defaultValue}")])],
+            ResourceDefaults =
+                defaultStickiness == 0 ? [] : [ExportedCluster.CreateBlock([(StickinessKey, $"{defaultStickiness}")])],
             Resources = [.. input.Resources.Select(each => Adapt(each, cluster))],
             Colocations =
                 [.. input.Colocations.Zip(
-                    cluster.Colocations, (constraint, own) => constraint with { Influence = own.Influence })],
+                    cluster.Colocations,
+                    (constraint, configured) => constraint with { Influence = configured.Influence })],
             // Omit the generated orders. For an order after any of several resources, Pacemaker derives the stops
             // itself.
             Orders = [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.Orders(cluster.Groups)],
@@ -35,15 +37,15 @@ internal static class ResourceExport
     /// Removes the meta attributes that only Ocf knows. Defaults are removed too, so that a clone on all nodes grows
     /// when the Pacemaker cluster gets another node.
     /// </summary>
-    public static ResourceDefinition WithoutOwnOptions(ResourceDefinition resource, ClusterConfiguration cluster)
+    public static ResourceDefinition WithoutOcfOnlyOptions(ResourceDefinition resource, ClusterConfiguration cluster)
     {
-        var unwanted = "quorum-scope=* requires=network promotable=false promoted-max=0 clone-min=0 "
+        var omittedPatterns = "quorum-scope=* requires=network promotable=false promoted-max=0 clone-min=0 "
             + $"clone-max={cluster.AllNodes.Count}" + (resource.Kind == ResourceKind.Group ? " ordered=true" : "");
-        var kept = MetaOf(resource).Where(each => !Leftovers.Matches(unwanted, $"{each.Name}={each.Value}"));
+        var exported = MetaOf(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
         return resource with
         {
-            Meta = [ExportedCluster.Block(kept)],
-            Children = [.. resource.Children.Select(each => WithoutOwnOptions(each, cluster))],
+            Meta = [ExportedCluster.CreateBlock(exported)],
+            Children = [.. resource.Children.Select(each => WithoutOcfOnlyOptions(each, cluster))],
         };
     }
 
@@ -54,13 +56,13 @@ internal static class ResourceExport
     {
         definition = definition with { Children = [.. definition.Children.Select(each => Adapt(each, cluster))] };
         if (definition.Kind == ResourceKind.Clone) return definition;
-        var meta = MetaOf(definition).Where(each => each.Name != Stickiness);
-        if (StickinessOf(definition.Id, cluster) is { } score) meta = meta.Append((Stickiness, $"{score}"));
+        var meta = MetaOf(definition).Where(each => each.Name != StickinessKey);
+        if (GetExportedStickiness(definition.Id, cluster) is { } score) meta = meta.Append((StickinessKey, $"{score}"));
         return definition with
         {
-            Meta = [ExportedCluster.Block(meta)],
+            Meta = [ExportedCluster.CreateBlock(meta)],
             Operations = definition.Kind == ResourceKind.Primitive
-                ? Operations(cluster.Resources[definition.Index], definition.Operations)
+                ? BuildOperations(cluster.Resources[definition.Index], definition.Operations)
                 : [],
         };
     }
@@ -70,38 +72,41 @@ internal static class ResourceExport
     /// counts a group's stickiness once for each member that inherits it, whereas Ocf counts it once in total. It is
     /// therefore divided among the members, or else assigned to the first one.
     /// </summary>
-    private static int? StickinessOf(string id, ClusterConfiguration cluster)
+    private static int? GetExportedStickiness(string id, ClusterConfiguration cluster)
     {
         var group = cluster.Groups[cluster.FindGroupWith(id)];
-        var defaultValue = cluster.Properties.Stickiness;
-        var heirs = group.Members.Count(each => each.Stickiness == 0);
-        var isShared = group.Members.All(each => each.Started && each.Stickiness != defaultValue)
-            && (long)defaultValue * heirs == group.Stickiness;
-        if (id == group.Id) return isShared || group.Stickiness == defaultValue ? null : group.Stickiness;
-        var own = group.Members.First(each => each.Id == id).Stickiness;
-        if (isShared) return own == 0 ? null : own;
-        if (id == group.Members[0].Id) own = Score.Add(own, group.Stickiness);
-        return own == group.Stickiness ? null : own;
+        var defaultStickiness = cluster.Properties.Stickiness;
+        var inheritingMembers = group.Members.Count(each => each.Stickiness == 0);
+        var isDividedAmongMembers = group.Members.All(each => each.Started && each.Stickiness != defaultStickiness)
+            && (long)defaultStickiness * inheritingMembers == group.Stickiness;
+        if (id == group.Id)
+            return isDividedAmongMembers || group.Stickiness == defaultStickiness ? null : group.Stickiness;
+        var memberStickiness = group.Members.First(each => each.Id == id).Stickiness;
+        if (isDividedAmongMembers) return memberStickiness == 0 ? null : memberStickiness;
+        if (id == group.Members[0].Id) memberStickiness = Score.Add(memberStickiness, group.Stickiness);
+        return memberStickiness == group.Stickiness ? null : memberStickiness;
     }
 
-    private static List<OperationDefinition> Operations(Resource resource, IEnumerable<OperationDefinition> described)
+    private static List<OperationDefinition> BuildOperations(
+        Resource resource, IEnumerable<OperationDefinition> described)
     {
-        var all = described.Where(each => each.Name != "monitor").ToList();
-        var plain = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
-        var probe = Monitor(resource, plain, intervalMs: 0, Role.Unknown);
-        if (resource.CloneOptions is { Notifies: true }) all.Add(probe with { Name = "notify", OnFail = null });
+        var operations = described.Where(each => each.Name != "monitor").ToList();
+        var mainMonitor = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
+        var probe = CreateMonitor(resource, mainMonitor, intervalMs: 0, Role.Unknown);
+        if (resource.CloneOptions is { Notifies: true }) operations.Add(probe with { Name = "notify", OnFail = null });
         // Without a recurring monitor, one with the interval zero carries the monitor's timeout.
-        if (resource.Monitor == TimeSpan.Zero) all.Add(probe);
-        foreach (var monitor in resource.Watch.Monitors.Prepend(plain).Where(each => each.Interval > TimeSpan.Zero))
+        if (resource.Monitor == TimeSpan.Zero) operations.Add(probe);
+        foreach (var monitor in resource.Watch.Monitors.Prepend(mainMonitor)
+            .Where(each => each.Interval > TimeSpan.Zero))
         foreach (var role in RolesOf(monitor, resource))
         {
             // Pacemaker tells the monitors of a resource apart by their intervals alone.
             var interval = (long)Math.Ceiling(monitor.Interval.TotalMilliseconds);
-            while (all.Exists(each => each.IntervalMs == interval)) interval += StepMs;
-            all.Add(Monitor(resource, monitor, interval, role));
+            while (operations.Exists(each => each.IntervalMs == interval)) interval += IntervalStepMs;
+            operations.Add(CreateMonitor(resource, monitor, interval, role));
         }
 
-        return all;
+        return operations;
     }
 
     /// <summary>
@@ -114,17 +119,22 @@ internal static class ResourceExport
         return resource.IsPromotable ? [Role.Unknown, Role.Promoted] : [Role.Unknown];
     }
 
-    private static OperationDefinition Monitor(Resource resource, RecurringMonitor monitor, long intervalMs, Role role)
+    private static OperationDefinition CreateMonitor(
+        Resource resource, RecurringMonitor monitor, long intervalMs, Role role)
     {
-        var response = resource.OnFail.Monitor;
+        var onFail = resource.OnFail.Monitor;
         var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
-        var isDefault = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
-        var onFailText = isDefault ? null : $"{response}".ToLowerInvariant();
+        var isDefault = onFail == OnFail.Restart || (onFail == OnFail.Demote && role != Role.Promoted);
+        var onFailText = isDefault ? null : $"{onFail}".ToLowerInvariant();
         return new OperationDefinition(
-            Id: "", "monitor", intervalMs, role, Enabled: true, onFailText, ExportedCluster.Text(monitor.Timeout),
-            grace == TimeSpan.Zero ? [] : [ExportedCluster.Block([("start-delay", ExportedCluster.Text(grace))])])
+            Id: "", "monitor", intervalMs, role, Enabled: true, onFailText,
+            ExportedCluster.FormatDuration(monitor.Timeout),
+            grace == TimeSpan.Zero
+                ? []
+                : [ExportedCluster.CreateBlock([("start-delay", ExportedCluster.FormatDuration(grace))])])
         {
-            Parameters = monitor.Depth == 0 ? [] : [ExportedCluster.Block([("OCF_CHECK_LEVEL", $"{monitor.Depth}")])],
+            Parameters =
+                monitor.Depth == 0 ? [] : [ExportedCluster.CreateBlock([("OCF_CHECK_LEVEL", $"{monitor.Depth}")])],
         };
     }
 }

@@ -25,11 +25,11 @@ internal sealed class CibPlaces
         _locations = byName["rsc_location"].ToLookup(IdOf);
     }
 
-    private ILookup<string, XElement> OperationsById => field ??= _files.Whole.Descendants("op").ToLookup(IdOf);
+    private ILookup<string, XElement> OperationsById => field ??= _files.Configuration.Descendants("op").ToLookup(IdOf);
 
     public Finding Locate(Mistake mistake)
     {
-        var element = ElementOf(mistake.Site) ?? _files.Whole;
+        var element = FindElement(mistake.Site) ?? _files.Configuration;
         var attribute = mistake.Site.Attribute is { } name ? element.Attribute(name) : null;
         var place = attribute ?? (XObject)element;
         return mistake.IsError
@@ -37,33 +37,33 @@ internal sealed class CibPlaces
             : Finding.Warning(place, mistake.Problem, mistake.Remedy);
     }
 
-    private XElement? ElementOf(MistakeSite site)
+    private XElement? FindElement(MistakeSite site)
     {
-        if (site.Option is { } option) return _files.Option(option);
+        if (site.Option is { } option) return _files.FindOption(option);
         if (site.Constraint is LocationConstraint location) return _locations[location.Id].FirstOrDefault();
         if (site.Constraint is { } constraint) return _constraints.GetValueOrDefault(constraint);
         if (site.Resource is not { } resource || _files.Find(resource.Id) is not { } element) return null;
         var inner = site switch
         {
-            { Parameter: { } name } => PairOf(element, "instance_attributes", name),
-            { Meta: { } name } => PairOf(element, "meta_attributes", name),
-            { Operation: { } operation } => ElementOf(operation, resource, element),
+            { Parameter: { } name } => FindPair(element, "instance_attributes", name),
+            { Meta: { } name } => FindPair(element, "meta_attributes", name),
+            { Operation: { } operation } => FindElement(operation, resource, element),
             _ => null,
         };
         return inner ?? element;
     }
 
-    private XElement? PairOf(XElement resource, string kind, string name) =>
-        _files.Pairs(resource, kind).FirstOrDefault(pair => Text(pair, "name") == name);
+    private XElement? FindPair(XElement resource, string kind, string name) =>
+        _files.GetPairs(resource, kind).FirstOrDefault(pair => GetAttribute(pair, "name") == name);
 
     /// <summary>
     /// Finds an operation's element. The search starts at the operation's position, because operations may lack ids.
     /// It falls back to the whole file, because an operation may belong to another resource and be used by id-ref.
     /// </summary>
-    private XElement? ElementOf(OperationDefinition operation, ModelResource resource, XElement element)
+    private XElement? FindElement(OperationDefinition operation, ModelResource resource, XElement element)
     {
-        var earlier = resource.Definition.Operations.TakeWhile(each => !ReferenceEquals(each, operation)).Count();
-        return _files.Operations(element).Skip(earlier).FirstOrDefault(each => IdOf(each) == operation.Id)
+        var position = resource.Definition.Operations.TakeWhile(each => !ReferenceEquals(each, operation)).Count();
+        return _files.GetOperations(element).Skip(position).FirstOrDefault(each => IdOf(each) == operation.Id)
             ?? OperationsById[operation.Id].FirstOrDefault();
     }
 }

@@ -9,10 +9,10 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class ClusterFiles
 {
-    private static readonly string[] Kinds = ["primitive", "group", "clone", "master", "bundle"];
+    private static readonly string[] ResourceKinds = ["primitive", "group", "clone", "master", "bundle"];
 
     private readonly XElement? _configuration;
-    private readonly Dictionary<string, XElement> _named;
+    private readonly Dictionary<string, XElement> _elementsById;
     private readonly IDoctorTools _tools;
 
     public ClusterFiles(XElement cib, CorosyncFile? corosync, IDoctorTools tools)
@@ -20,15 +20,15 @@ internal sealed class ClusterFiles
         _configuration = cib.Element("configuration");
         _tools = tools;
         Corosync = corosync;
-        _named = All("resources")
-            .Where(each => each.Name.LocalName == "template" || Kinds.Contains(each.Name.LocalName))
+        _elementsById = GetDescendants("resources")
+            .Where(each => each.Name.LocalName == "template" || ResourceKinds.Contains(each.Name.LocalName))
             .Concat(_configuration?.Element("tags")?.Elements("tag") ?? []).GroupBy(IdOf)
             .ToDictionary(same => same.Key, same => same.First(), StringComparer.Ordinal);
-        Resources = [.. All("resources").Where(each => Kinds.Contains(each.Name.LocalName))];
+        Resources = [.. GetDescendants("resources").Where(each => ResourceKinds.Contains(each.Name.LocalName))];
         Primitives = [.. Resources.Where(each => each.Name.LocalName == "primitive")];
         Constraints = [.. _configuration?.Element("constraints")?.Elements() ?? []];
         Nodes = [.. _configuration?.Element("nodes")?.Elements("node") ?? []];
-        Members = [.. Nodes.Where(node => Text(node, "type") != "remote")];
+        Members = [.. Nodes.Where(node => GetAttribute(node, "type") != "remote")];
     }
 
     public CorosyncFile? Corosync { get; }
@@ -46,46 +46,46 @@ internal sealed class ClusterFiles
     public IReadOnlyList<XElement> Members { get; }
 
     /// <summary>The names of all nodes, including the remote and guest nodes that resources define.</summary>
-    public IEnumerable<string> NodeNames => Nodes.Select(node => Text(node, "uname"))
+    public IEnumerable<string> NodeNames => Nodes.Select(node => GetAttribute(node, "uname"))
         .Concat(Primitives.Where(each => TypeOf(each) == "remote").Select(IdOf))
-        .Concat(Primitives.Select(each => Meta(each, "remote-node")).OfType<string>())
+        .Concat(Primitives.Select(each => FindMetaValue(each, "remote-node")).OfType<string>())
         .Where(name => name != "");
 
     public IEnumerable<XElement> FenceDevices =>
-        field ??= [.. Primitives.Where(each => Text(each, "class") == "stonith")];
+        field ??= [.. Primitives.Where(each => GetAttribute(each, "class") == "stonith")];
 
     /// <summary>The fence devices that are not disabled. Pacemaker does not fence with a disabled device.</summary>
     public IEnumerable<XElement> EnabledFenceDevices => FenceDevices.Where(
-        each => !"Stopped".Equals(Meta(each, "target-role"), StringComparison.OrdinalIgnoreCase));
+        each => !"Stopped".Equals(FindMetaValue(each, "target-role"), StringComparison.OrdinalIgnoreCase));
 
     /// <summary>What a constraint may name: resources, templates and tags.</summary>
-    public IEnumerable<string> Names => _named.Keys;
+    public IEnumerable<string> ReferableIds => _elementsById.Keys;
 
     /// <summary>The <c>configuration</c> element, or an empty one if the CIB has none.</summary>
-    public XElement Whole => _configuration ?? new XElement("configuration");
+    public XElement Configuration => _configuration ?? new XElement("configuration");
 
-    public static string IdOf(XElement element) => Text(element, "id");
+    public static string IdOf(XElement element) => GetAttribute(element, "id");
 
-    public static string Text(XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
+    public static string GetAttribute(XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
 
-    public XElement? Find(string id) => _named.GetValueOrDefault(id);
+    public XElement? Find(string id) => _elementsById.GetValueOrDefault(id);
 
     /// <summary>Returns a "did you mean" question with the closest known word, or null if none is close.</summary>
     public string? SuggestionFor(string word, IEnumerable<string> known) =>
         _tools.Nearest(word, known) is { } near ? $"did you mean '{near}'?" : null;
 
     /// <summary>Returns the resources that a name in a constraint stands for, expanding a tag or template.</summary>
-    public IEnumerable<string> ResourcesOf(string name)
+    public IEnumerable<string> ExpandToResourceIds(string name)
     {
         if (Find(name) is not { } named) return [];
         if (named.Name.LocalName == "tag") return named.Elements("obj_ref").Select(IdOf);
         if (named.Name.LocalName == "template")
-            return Primitives.Where(each => Text(each, "template") == name).Select(IdOf);
+            return Primitives.Where(each => GetAttribute(each, "template") == name).Select(IdOf);
         return [name];
     }
 
     /// <summary>Returns the XML attributes in which a constraint names resources.</summary>
-    public static IEnumerable<XAttribute> References(XElement constraint) => constraint.Attributes()
+    public static IEnumerable<XAttribute> GetResourceReferences(XElement constraint) => constraint.Attributes()
         .Where(each => each.Name.LocalName is "rsc" or "with-rsc" or "first" or "then")
         .Concat(constraint.Descendants("resource_ref").Select(each => each.Attribute("id")).OfType<XAttribute>());
 
@@ -94,46 +94,50 @@ internal sealed class ClusterFiles
 
     /// <summary>Finds a cluster option under its Pacemaker 3 name, or else under its Pacemaker 2 name.</summary>
     /// <param name="name">The option's name in Pacemaker 2.</param>
-    public XElement? Option(string name) =>
-        Options.FirstOrDefault(each => Text(each, "name") == PacemakerVersions.NewName(name))
-        ?? Options.FirstOrDefault(each => Text(each, "name") == name);
+    public XElement? FindOption(string name) =>
+        Options.FirstOrDefault(each => GetAttribute(each, "name") == PacemakerVersions.NewName(name))
+        ?? Options.FirstOrDefault(each => GetAttribute(each, "name") == name);
 
     /// <summary>
     /// Returns an option's name as the file spells it. A remedy has to use that name, because the newer name overrides
     /// the older.
     /// </summary>
-    public string OptionNameInFile(string option) => Option(option) is { } pair ? Text(pair, "name") : option;
+    public string OptionNameInFile(string option) =>
+        FindOption(option) is { } pair ? GetAttribute(pair, "name") : option;
 
-    public bool IsOn(string option, bool otherwise) =>
-        Option(option) is { } pair ? Written.IsTrue(Text(pair, "value")) : otherwise;
+    public bool IsOptionTrue(string option, bool defaultValue) =>
+        FindOption(option) is { } pair ? Written.IsTrue(GetAttribute(pair, "value")) : defaultValue;
 
     /// <summary>
     /// Returns a meta attribute from the resource, its template, its containers or the resource defaults, in that
     /// order.
     /// </summary>
-    public string? Meta(XElement resource, string name)
+    public string? FindMetaValue(XElement resource, string name)
     {
-        if (Setting(resource, "meta_attributes", name) is { } value) return value;
-        if (resource.Parent is { } outer && Kinds.Contains(outer.Name.LocalName) && Meta(outer, name) is { } inherited)
+        if (FindPairValue(resource, "meta_attributes", name) is { } value) return value;
+        if (resource.Parent is { } container && ResourceKinds.Contains(container.Name.LocalName)
+            && FindMetaValue(container, name) is { } inherited)
             return inherited;
         return _configuration?.Element("rsc_defaults")?.Descendants("nvpair")
-            .Where(pair => Text(pair, "name") == name).Select(pair => Text(pair, "value")).FirstOrDefault();
+            .Where(pair => GetAttribute(pair, "name") == name).Select(pair => GetAttribute(pair, "value"))
+            .FirstOrDefault();
     }
 
-    public string? Parameter(XElement resource, string name) => Setting(resource, "instance_attributes", name);
+    public string? FindParameterValue(XElement resource, string name) =>
+        FindPairValue(resource, "instance_attributes", name);
 
     /// <summary>All pairs of a kind that a resource has itself, or from its template.</summary>
-    public IEnumerable<XElement> Pairs(XElement resource, string kind) => resource.Elements(kind)
-        .Concat(Template(resource)?.Elements(kind) ?? []).SelectMany(set => set.Elements("nvpair"));
+    public IEnumerable<XElement> GetPairs(XElement resource, string kind) => resource.Elements(kind)
+        .Concat(FindTemplate(resource)?.Elements(kind) ?? []).SelectMany(set => set.Elements("nvpair"));
 
-    public IEnumerable<XElement> Operations(XElement resource) => resource.Elements("operations")
-        .Concat(Template(resource)?.Elements("operations") ?? []).Elements("op");
+    public IEnumerable<XElement> GetOperations(XElement resource) => resource.Elements("operations")
+        .Concat(FindTemplate(resource)?.Elements("operations") ?? []).Elements("op");
 
     /// <summary>Returns the agent type of a primitive or else of its template, or an empty string.</summary>
     public string TypeOf(XElement primitive)
     {
-        if (Text(primitive, "type") is { Length: > 0 } type) return type;
-        return Template(primitive) is { } template ? Text(template, "type") : "";
+        if (GetAttribute(primitive, "type") is { Length: > 0 } type) return type;
+        return FindTemplate(primitive) is { } template ? GetAttribute(template, "type") : "";
     }
 
     /// <summary>
@@ -142,12 +146,14 @@ internal sealed class ClusterFiles
     public static XElement? CloneOf(XElement resource) =>
         resource.AncestorsAndSelf().FirstOrDefault(each => each.Name.LocalName is "clone" or "master");
 
-    private XElement? Template(XElement resource) =>
-        Text(resource, "template") is { Length: > 0 } name ? Find(name) : null;
+    private XElement? FindTemplate(XElement resource) =>
+        GetAttribute(resource, "template") is { Length: > 0 } name ? Find(name) : null;
 
-    private string? Setting(XElement resource, string kind, string name) =>
-        Pairs(resource, kind).Where(pair => Text(pair, "name") == name).Select(pair => Text(pair, "value"))
+    private string? FindPairValue(XElement resource, string kind, string name) =>
+        GetPairs(resource, kind).Where(pair => GetAttribute(pair, "name") == name)
+            .Select(pair => GetAttribute(pair, "value"))
             .FirstOrDefault();
 
-    private IEnumerable<XElement> All(string section) => _configuration?.Element(section)?.Descendants() ?? [];
+    private IEnumerable<XElement> GetDescendants(string section) =>
+        _configuration?.Element(section)?.Descendants() ?? [];
 }

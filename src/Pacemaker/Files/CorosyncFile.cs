@@ -11,24 +11,25 @@ internal sealed class CorosyncFile
     public CorosyncFile(string name, string text)
     {
         Name = name;
-        var open = new Stack<CorosyncSection>();
+        var openSections = new Stack<CorosyncSection>();
         _sections.Add(new CorosyncSection(name, "corosync.conf", Line: 1));
-        open.Push(_sections[0]);
+        openSections.Push(_sections[0]);
         foreach (var (index, raw) in text.Split('\n').Index())
         {
             var line = raw.Trim();
             if (line.StartsWith('#') || line == "") continue;
             if (line.EndsWith('{'))
             {
-                open.Push(new CorosyncSection(name, line[..^1].Trim(), index + 1));
-                _sections.Add(open.Peek());
+                openSections.Push(new CorosyncSection(name, line[..^1].Trim(), index + 1));
+                _sections.Add(openSections.Peek());
             }
-            else if (line == "}" && open.Count > 1) open.Pop();
-            else if (line.Split(':', 2) is [var key, var value]) open.Peek().Set(key.Trim(), value.Trim(), index + 1);
-            else open.Peek().Skipped.Add(index + 1);
+            else if (line == "}" && openSections.Count > 1) openSections.Pop();
+            else if (line.Split(':', 2) is [var key, var value])
+                openSections.Peek().Set(key.Trim(), value.Trim(), index + 1);
+            else openSections.Peek().SkippedLines.Add(index + 1);
         }
 
-        foreach (var section in open.SkipLast(1)) section.IsUnclosed = true;
+        foreach (var section in openSections.SkipLast(1)) section.IsUnclosed = true;
     }
 
     public string Name { get; }
@@ -47,7 +48,7 @@ internal sealed class CorosyncFile
     /// <summary>Whether a key has the form <c>ringN_addr</c>. Link numbers may have gaps.</summary>
     public static bool IsAddress(string key) => key is ['r', 'i', 'n', 'g', _, .. "_addr"];
 
-    public CorosyncSection? Section(string name) => _sections.Find(section => section.Name == name);
+    public CorosyncSection? FindSection(string name) => _sections.Find(section => section.Name == name);
 
     public Finding Warning(int line, string problem, string remedy) =>
         new(Name, line, Column: 1, Kind: "", IsError: false, problem, remedy);
@@ -65,7 +66,7 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     public HashSet<string> ConsumedKeys { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The lines that have no setting, or one that a later line replaces.</summary>
-    public List<int> Skipped { get; } = [];
+    public List<int> SkippedLines { get; } = [];
 
     public bool IsUnclosed { get; set; }
 
@@ -73,7 +74,7 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
 
     public void Set(string key, string value, int line)
     {
-        if (this[key] is { } previous && previous != value) Skipped.Add(Lines[key]);
+        if (this[key] is { } previous && previous != value) SkippedLines.Add(Lines[key]);
         Values[key] = value;
         Lines[key] = line;
     }
@@ -84,7 +85,7 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
     /// </summary>
     public int? ConsumeNumber(string key)
     {
-        var number = CibValue.Count(this[key] ?? "");
+        var number = CibValue.ParseCount(this[key] ?? "");
         if (number is not null) ConsumedKeys.Add(key);
         return number;
     }

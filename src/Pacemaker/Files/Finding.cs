@@ -15,16 +15,16 @@ public sealed record Finding(
     string File, int Line, int Column, string Kind, bool IsError, string Problem, string Cure)
 {
     internal static Finding Error(XObject place, string problem, string remedy) =>
-        At(place, isError: true, problem, remedy);
+        Create(place, isError: true, problem, remedy);
 
     internal static Finding Warning(XObject place, string problem, string remedy) =>
-        At(place, isError: false, problem, remedy);
+        Create(place, isError: false, problem, remedy);
 
-    private static Finding At(XObject place, bool isError, string problem, string remedy)
+    private static Finding Create(XObject place, bool isError, string problem, string remedy)
     {
-        IXmlLineInfo line = place;
+        IXmlLineInfo lineInfo = place;
         // The XML reader gives the position of an element's name, one column after the opening bracket.
-        var column = line.LinePosition - (place is XElement ? 1 : 0);
-        return new Finding(File: "", line.LineNumber, column, Kind: "", isError, problem, remedy);
+        var column = lineInfo.LinePosition - (place is XElement ? 1 : 0);
+        return new Finding(File: "", lineInfo.LineNumber, column, Kind: "", isError, problem, remedy);
     }
 }

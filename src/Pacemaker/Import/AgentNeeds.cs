@@ -5,7 +5,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Settings that an agent needs under Ocf and not under Pacemaker.</summary>
 internal static class AgentNeeds
 {
-    public const string WhyDemote =
+    public const string DemoteReason =
         "pgsqlms cannot stop a crashed primary that was not demoted, so its node would be fenced";
 
     /// <summary>

@@ -8,13 +8,13 @@ namespace Ocf.Pacemaker;
 internal sealed class AlertImport(ImportLedger ledger)
 {
     /// <summary>Patterns of the node attributes that Pacemaker sets and Ocf does not.</summary>
-    private const string PacemakersOwn = "shutdown terminate fail-count-* last-failure-*";
+    private const string PacemakerOnlyAttributes = "shutdown terminate fail-count-* last-failure-*";
 
     private readonly List<Alert> _alerts = [];
 
-    public IReadOnlyList<Alert> Make(IReadOnlyList<CibAlert> given)
+    public IReadOnlyList<Alert> ImportAll(IReadOnlyList<CibAlert> cibAlerts)
     {
-        foreach (var each in given)
+        foreach (var each in cibAlerts)
         {
             var element = each.Settings.Element;
             var alert = Translate(each);
@@ -27,7 +27,7 @@ internal sealed class AlertImport(ImportLedger ledger)
 
             _alerts.Add(alert);
             if (alert.Id != element.Id) ledger.Add(element, Cosmetic, $"the alert {element.Id} became {alert.Id}");
-            if (alert.Attributes.Any(name => Leftovers.Matches(PacemakersOwn, name)))
+            if (alert.Attributes.Any(name => Leftovers.Matches(PacemakerOnlyAttributes, name)))
                 ledger.Add(
                     element, Operation,
                     $"the alert {element.Id} selects attributes that only Pacemaker sets; select nodes or resources");
@@ -35,7 +35,7 @@ internal sealed class AlertImport(ImportLedger ledger)
 
         if (_alerts.Count > 0)
             ledger.Add(
-                given[0].Settings.Element.Parent, Setup,
+                cibAlerts[0].Settings.Element.Parent, Setup,
                 "alert agents run as the user ocf-monitor, not hacluster: enable the service ocf-monitor on each node, "
                 + "and check with 'ocf alert test'");
         return _alerts;
@@ -46,35 +46,35 @@ internal sealed class AlertImport(ImportLedger ledger)
     {
         if (alert.Path is not ['/', ..]) return "its path is not absolute";
         if (_alerts.Exists(other => other.Id == alert.Id)) return "another alert has that name";
-        return AlertsText.ExceededLimit(alert, _alerts);
+        return AlertsText.CheckLimits(alert, _alerts);
     }
 
     private Alert Translate(CibAlert alert)
     {
-        var options = OptionsOf(alert.Settings, AlertOptions.Default);
+        var options = TranslateOptions(alert.Settings, AlertOptions.Default);
         return new Alert(
-            PlainName.Of(alert.Settings.Element.Id), alert.Settings.Value,
+            NameSanitizer.Sanitize(alert.Settings.Element.Id), alert.Settings.Value,
             alert.Kinds.Count == 0 ? Alert.DefaultKinds : alert.Kinds, alert.Attributes, options,
-            [.. alert.Recipients.Select(each => new AlertRecipient(each.Value, OptionsOf(each, options)))]);
+            [.. alert.Recipients.Select(each => new AlertRecipient(each.Value, TranslateOptions(each, options)))]);
     }
 
-    private AlertOptions OptionsOf(CibAlertSettings given, AlertOptions inherited)
+    private AlertOptions TranslateOptions(CibAlertSettings settings, AlertOptions inherited)
     {
-        var meta = new Attributes(ledger, given.Meta) { Impact = Operation };
-        var timeout = meta.Consume("timeout", CibValue.Timeout) ?? inherited.Timeout;
+        var meta = new Attributes(ledger, settings.Meta) { Impact = Operation };
+        var timeout = meta.Consume("timeout", CibValue.ParseTimeout) ?? inherited.Timeout;
         if (timeout > Alert.MaxTimeout)
         {
             timeout = Alert.MaxTimeout;
-            meta.Remark("timeout", Operation, $"became {TimeText.Write(timeout)}, which is the most");
+            meta.AddRemark("timeout", Operation, $"became {TimeText.Write(timeout)}, which is the most");
         }
 
         // The ledger reports any parameter that is not imported here.
-        var parameters = new Attributes(ledger, given.Parameters);
+        var parameters = new Attributes(ledger, settings.Parameters);
         return new AlertOptions(
-            meta.Flag("enabled", otherwise: true),
+            meta.ConsumeBoolean("enabled", defaultValue: true),
             timeout,
             meta.Consume("timestamp-format") ?? inherited.TimestampFormat,
             parameters.ConsumeAll(
-                parameters.Names.Where(name => ParameterText.IsName(name) && !Alert.IsReserved(name))));
+                parameters.Names.Where(name => ParameterText.IsValidName(name) && !Alert.IsReserved(name))));
     }
 }

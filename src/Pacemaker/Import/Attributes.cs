@@ -31,8 +31,9 @@ internal sealed class Attributes
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
             List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
-            if (block.Rule is not null && !context.Holds(block.Rule)) sources.ForEach(ledger.Override);
-            else _pairs.AddRange(block.Values.Select((it, i) => (it.Key, it.Value, sources.ElementAtOrDefault(i))));
+            if (block.Rule is not null && !context.Holds(block.Rule)) sources.ForEach(ledger.MarkOverridden);
+            else _pairs.AddRange(
+                block.Values.Select((item, i) => (item.Key, item.Value, sources.ElementAtOrDefault(i))));
         }
     }
 
@@ -44,10 +45,10 @@ internal sealed class Attributes
     /// <summary>
     /// Infers a setting's impact from its name, because cluster properties have no section that shows what they affect.
     /// </summary>
-    public static ImportImpact ImpactOf(string name, ImportImpact otherwise)
+    public static ImportImpact ImpactOf(string name, ImportImpact defaultValue)
     {
         if (Leftovers.Matches("stonith-* *fencing*", name)) return ImportImpact.Fencing;
-        return name == "no-quorum-policy" ? ImportImpact.Quorum : otherwise;
+        return name == "no-quorum-policy" ? ImportImpact.Quorum : defaultValue;
     }
 
     /// <summary>Returns a value without marking it as consumed.</summary>
@@ -65,8 +66,8 @@ internal sealed class Attributes
         foreach (var (index, pair) in Find(name).Index())
         {
             if (pair.Source is not { } source) continue;
-            if (index == 0) _ledger.Consume(source);
-            else _ledger.Override(source);
+            if (index == 0) _ledger.MarkConsumed(source);
+            else _ledger.MarkOverridden(source);
         }
 
         var value = Peek(name);
@@ -80,7 +81,7 @@ internal sealed class Attributes
     {
         if (Consume(name) is not { } text) return null;
         var value = parse(text);
-        if (value is null) Remark(name, ImpactOf(name, Impact), "is left out: Ocf has no such value");
+        if (value is null) AddRemark(name, ImpactOf(name, Impact), "is left out: Ocf has no such value");
         return value;
     }
 
@@ -89,48 +90,51 @@ internal sealed class Attributes
     /// </summary>
     public T? OwnOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
-        foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>()) _ledger.Override(source);
+        foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>())
+            _ledger.MarkOverridden(source);
         return own ?? Consume(name, parse);
     }
 
-    public bool Flag(string name, bool otherwise) => Consume(name, CibValue.Flag) ?? otherwise;
+    public bool ConsumeBoolean(string name, bool defaultValue) => Consume(name, CibValue.ParseBoolean) ?? defaultValue;
 
-    public int Score(string name, int otherwise) => Consume(name, CibValue.Score) ?? otherwise;
+    public int ConsumeScore(string name, int defaultValue) => Consume(name, CibValue.ParseScore) ?? defaultValue;
 
-    public TimeSpan Time(string name) => Consume(name, CibValue.Time) ?? TimeSpan.Zero;
+    public TimeSpan ConsumeDuration(string name) => Consume(name, CibValue.ParseDuration) ?? TimeSpan.Zero;
 
     /// <summary>Consumes an integer and clamps it to a range. Adds a remark if that changes the value.</summary>
-    public int Number(string name, int otherwise, int least, int most, ImportImpact? impact = null)
+    public int ConsumeClampedInteger(string name, int defaultValue, int min, int max, ImportImpact? impact = null)
     {
-        var given = Consume(name, text => CibValue.Count(text) ?? CibValue.Score(text)) ?? otherwise;
-        var bounded = Math.Clamp(given, least, most);
-        if (bounded != given) Remark(name, impact ?? Impact, $"became {bounded}: it can be {least} to {most} here");
+        var configured = Consume(name, text => CibValue.ParseCount(text) ?? CibValue.ParseScore(text)) ?? defaultValue;
+        var bounded = Math.Clamp(configured, min, max);
+        if (bounded != configured)
+            AddRemark(name, impact ?? Impact, $"became {bounded}: it can be {min} to {max} here");
         return bounded;
     }
 
     /// <summary>
     /// Consumes all pairs as utilization amounts: the capacity of a node, or the demand of a resource.
     /// </summary>
-    public List<KeyValuePair<string, int>> ConsumeAmounts() =>
+    public List<KeyValuePair<string, int>> ConsumeUtilization() =>
         [.. Names.Select(
-            name => KeyValuePair.Create(PlainName.Of(name), Number(name, otherwise: 0, least: 0, most: 1_000_000)))];
+            name => KeyValuePair.Create(
+                NameSanitizer.Sanitize(name), ConsumeClampedInteger(name, defaultValue: 0, min: 0, max: 1_000_000)))];
 
     /// <summary>Consumes the named pairs and returns them unparsed, as agent parameters or node attributes.</summary>
     public List<KeyValuePair<string, string>> ConsumeAll(IEnumerable<string> names)
     {
-        var taken = new List<KeyValuePair<string, string>>();
+        var consumed = new List<KeyValuePair<string, string>>();
         foreach (var name in names)
         {
             if (Consume(name) is not { } value) continue;
-            taken.Add(new(name, value));
+            consumed.Add(new(name, value));
             // crmsh masks passwords, and cibsecret keeps them on the nodes.
             if (value is "******" or "lrm://")
-                Remark(
+                AddRemark(
                     name, Impact == ImportImpact.Fencing ? Impact : ImportImpact.Setup,
                     $"is hidden in this file: write its value, or '{name}@file'");
         }
 
-        return taken;
+        return consumed;
     }
 
     /// <summary>Consumes the options of the table, and returns the record with their values set.</summary>
@@ -141,21 +145,21 @@ internal sealed class Attributes
         {
             if (option.Traits.HasFlag(OptionTraits.NotImported) || Consume(option.Name) is not { } text) continue;
             // Pacemaker treats the promoted target role as Started: both allow a promotion, and neither forces it.
-            if (option.Name == "target-role" && CibValue.RoleOf(text) is { } role)
+            if (option.Name == "target-role" && CibValue.ParseRole(text) is { } role)
                 text = $"{(role == Role.Promoted ? Role.Started : role)}";
             if (Parse(option.Type, text) is { } value) record = option.With(record, value);
-            else Remark(option.Name, Impact, $"became '{option.TextOf(record)}'");
+            else AddRemark(option.Name, Impact, $"became '{option.TextOf(record)}'");
         }
 
         return record;
     }
 
     /// <summary>Consumes the pair, if there is one, and adds a remark about what happened to it.</summary>
-    public void Remark(string name, ImportImpact impact, string what)
+    public void AddRemark(string name, ImportImpact impact, string outcome)
     {
         Consume(name);
         foreach (var (found, value, source) in Find(name).Take(1))
-            _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {what}");
+            _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {outcome}");
     }
 
     private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
@@ -163,16 +167,16 @@ internal sealed class Attributes
 
     /// <summary>Whether a rule tests only agents and operations, so that the import can evaluate it once.</summary>
     private static bool IsStatic(Rule rule) => rule.Conditions.All(
-        each => each is AgentCondition or OperationCondition || (each is NestedCondition(var it) && IsStatic(it)));
+        each => each is AgentCondition or OperationCondition || (each is NestedCondition(var item) && IsStatic(item)));
 
     /// <summary>Parses the value of an option. Returns null for a value that Ocf does not support.</summary>
     private static object? Parse(OptionType type, string text) => type switch
     {
-        FlagType => CibValue.Flag(text),
-        ScoreType => CibValue.Score(text),
+        FlagType => CibValue.ParseBoolean(text),
+        ScoreType => CibValue.ParseScore(text),
         // INFINITY becomes zero, which means no limit.
-        LimitType => CibValue.Score(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null,
-        DurationType => CibValue.Time(text),
+        LimitType => CibValue.ParseScore(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null,
+        DurationType => CibValue.ParseDuration(text),
         IChoiceType choice =>
             choice.Choices.FirstOrDefault(each => each.Word.Equals(text, StringComparison.OrdinalIgnoreCase)).Value,
         _ => throw new InvariantViolation($"no import for {type}"),

@@ -13,52 +13,54 @@ internal sealed class ClusterImport(
     SchedulerInput input, CibTree tree, CorosyncFile? corosync, CorosyncSection sbd, ImportLedger ledger)
 {
     /// <summary>The id of the property set that Pacemaker's tools write to.</summary>
-    public const string Bootstrap = "cib-bootstrap-options";
+    public const string BootstrapSetId = "cib-bootstrap-options";
 
     // The defaults of corosync.conf(5), version 3.1.
     private const int DefaultTokenMs = 3000;
     private const int DefaultCoefficientMs = 650;
-    private const string ExpectedVotes = "expected-quorum-votes";
+    private const string ExpectedVotesOption = "expected-quorum-votes";
 
     private readonly NodeImport _nodes = new(input, corosync, ledger);
-    private readonly CorosyncSection _totem = corosync?.Section("totem") ?? new(File: "", "totem", Line: 0);
+    private readonly CorosyncSection _totem = corosync?.FindSection("totem") ?? new(File: "", "totem", Line: 0);
 
     /// <summary>
     /// The cluster properties. The set that Pacemaker's tools write takes precedence, whatever the scores.
     /// </summary>
     private readonly Attributes _options = new(
-        ledger, input.Options.Where(set => set.Id == Bootstrap).ToList(),
-        input.Options.Where(set => set.Id != Bootstrap).ToList());
+        ledger, input.Options.Where(set => set.Id == BootstrapSetId).ToList(),
+        input.Options.Where(set => set.Id != BootstrapSetId).ToList());
 
     /// <summary>
-    /// Maps Pacemaker's names of resources and nodes to Ocf's. It is filled by <see cref="Make"/>. See
+    /// Maps Pacemaker's names of resources and nodes to Ocf's. It is filled by <see cref="Build"/>. See
     /// <see cref="ImportedCluster.Names"/>.
     /// </summary>
     public Dictionary<string, string> Names { get; } = [];
 
     public IReadOnlyDictionary<string, uint> CorosyncIds => _nodes.CorosyncIds;
 
-    public ClusterConfiguration Make()
+    public ClusterConfiguration Build()
     {
-        var name = Name();
+        var name = ImportClusterName();
         var members = _nodes.All.Where(node => !node.IsRemote).ToList();
-        var properties = PropertyImport.Of(_options, new Attributes(ledger, input.ResourceDefaults));
+        var properties = PropertyImport.Translate(_options, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
-            input.OperationDefaults, _options.Consume("default-action-timeout", CibValue.Timeout), properties, ledger);
+            input.OperationDefaults, _options.Consume("default-action-timeout", CibValue.ParseTimeout), properties,
+            ledger);
         var resources = new ResourceImport(input, _nodes, properties, operations, ledger);
         foreach (var definition in input.Resources.Where(each => !NodeImport.IsConnection(each)))
-            if (FencingImport.WithoutDevices(definition) is { } rest)
-                resources.Add(rest);
-        foreach (var (id, plain) in resources.Names) Names[id] = plain;
-        foreach (var (previous, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[previous] = node.Name;
-        var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
+            if (FencingImport.WithoutDevices(definition) is { } withoutDevices)
+                resources.Add(withoutDevices);
+        foreach (var (id, ocfName) in resources.Names) Names[id] = ocfName;
+        foreach (var (pacemakerName, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[pacemakerName] = node.Name;
+        var quorum = corosync is null ? AssumeQuorum(members) : new QuorumImport(corosync, members, ledger).Translate();
         // The old option with the expected votes needs no remark if it agrees with the imported nodes.
-        if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Consume(ExpectedVotes);
+        if (_options.Peek(ExpectedVotesOption) == $"{members.Sum(node => node.Votes)}")
+            _options.Consume(ExpectedVotesOption);
         var cluster = new ClusterConfiguration(
-            name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
+            name, _nodes.All, quorum, ImportTiming(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
-        cluster = PillRace.Decide(fencing.AddTo(cluster, sbd), _options, ledger);
+        cluster = PillRace.AdjustDelays(fencing.AddTo(cluster, sbd), _options, ledger);
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
         foreach (var colocation in input.Colocations) constraints.Add(colocation);
@@ -70,13 +72,14 @@ internal sealed class ClusterImport(
         ReportTooManyResources(cluster);
         return PropertyImport.WithValidPolicy(cluster, _options) with
         {
-            Name = PlainName.Of(name),
-            Networks = _nodes.Rings > 1 ? [.. Enumerable.Range(0, _nodes.Rings).Select(ring => $"ring{ring}")] : [],
+            Name = NameSanitizer.Sanitize(name),
+            Networks =
+                _nodes.RingCount > 1 ? [.. Enumerable.Range(0, _nodes.RingCount).Select(ring => $"ring{ring}")] : [],
             Locations = constraints.Locations,
             Tickets = constraints.Tickets,
             Colocations = constraints.Colocations,
             Orders = constraints.Orders,
-            Alerts = new AlertImport(ledger).Make(tree.Alerts),
+            Alerts = new AlertImport(ledger).ImportAll(tree.Alerts),
         };
     }
 
@@ -90,12 +93,12 @@ internal sealed class ClusterImport(
             + "divide them among several clusters");
     }
 
-    private string Name()
+    private string ImportClusterName()
     {
-        var recorded = _options.Consume("cluster-name");
-        var name = _totem.Consume("cluster_name") ?? recorded ?? "imported";
-        if (PlainName.Of(name) != recorded)
-            _options.Remark("cluster-name", ImportImpact.Cosmetic, $"became {PlainName.Of(name)}");
+        var nameInCib = _options.Consume("cluster-name");
+        var name = _totem.Consume("cluster_name") ?? nameInCib ?? "imported";
+        if (NameSanitizer.Sanitize(name) != nameInCib)
+            _options.AddRemark("cluster-name", ImportImpact.Cosmetic, $"became {NameSanitizer.Sanitize(name)}");
         return name;
     }
 
@@ -103,12 +106,12 @@ internal sealed class ClusterImport(
     /// Guesses the quorum options when there is no corosync.conf. Two nodes get what pcs and crmsh would set up:
     /// two_node, or auto_tie_breaker for diskless SBD, which cannot work with two_node.
     /// </summary>
-    private QuorumOptions AssumedQuorum(List<NodeConfiguration> members)
+    private QuorumOptions AssumeQuorum(List<NodeConfiguration> members)
     {
-        var (quorum, words) = GuessQuorum(members.Count);
-        ledger.Assume(
+        var (quorum, description) = GuessQuorum(members.Count);
+        ledger.AddAssumption(
             source: null, ImportImpact.Quorum,
-            $"without corosync.conf the import assumes {words}, no quorum device and Corosync's default token; give "
+            $"without corosync.conf the import assumes {description}, no quorum device and Corosync's default token; give "
             + "that file too");
         return quorum;
     }
@@ -125,19 +128,22 @@ internal sealed class ClusterImport(
     /// <summary>
     /// Imports the totem timing. Corosync adds <c>token_coefficient</c> to the token for each node beyond two.
     /// </summary>
-    private TimingOptions Timing(int listedNodes)
+    private TimingOptions ImportTiming(int listedNodes)
     {
         var coefficient = _totem.ConsumeNumber("token_coefficient") ?? DefaultCoefficientMs;
         var token = TimeSpan.FromMilliseconds(
             (_totem.ConsumeNumber("token") ?? DefaultTokenMs) + Math.Max(0L, listedNodes - 2) * coefficient);
-        var least = token * 12 / 10;
-        var consensus = _totem.ConsumeNumber("consensus") is { } given ? TimeSpan.FromMilliseconds(given) : least;
-        if (consensus < least)
+        var minConsensus = token * 12 / 10;
+        var consensus = _totem.ConsumeNumber("consensus") is { } consensusMs
+            ? TimeSpan.FromMilliseconds(consensusMs)
+            : minConsensus;
+        if (consensus < minConsensus)
             ledger.Add(
                 _totem, "consensus", ImportImpact.Operation,
-                $"consensus became {TimeText.Write(least)}: it is at least 1.2 times the token with its coefficient");
-        var join = _totem.ConsumeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
-        return new TimingOptions(token, consensus < least ? least : consensus, join);
+                $"consensus became {TimeText.Write(minConsensus)}: it is at least 1.2 times the token with its coefficient");
+        var join =
+            _totem.ConsumeNumber("join") is { } joinMs ? TimeSpan.FromMilliseconds(joinMs) : TimingOptions.Default.Join;
+        return new TimingOptions(token, consensus < minConsensus ? minConsensus : consensus, join);
     }
 
     /// <summary>
@@ -148,7 +154,7 @@ internal sealed class ClusterImport(
     {
         foreach (var ring in corosync?.Sections.Where(each => each.Name == "interface") ?? [])
             if (ring["bindnetaddr"] is { } network
-                && CibValue.Count(ring["ringnumber"] ?? ring["linknumber"] ?? "0") >= _nodes.Rings)
+                && CibValue.ParseCount(ring["ringnumber"] ?? ring["linknumber"] ?? "0") >= _nodes.RingCount)
                 ledger.Add(
                     ring, "bindnetaddr", ImportImpact.Quorum,
                     $"the ring in the network {network} is left out: the addresses of the nodes there are not known; "
@@ -157,9 +163,9 @@ internal sealed class ClusterImport(
 
     private void ReportWeakFencing(ClusterConfiguration cluster)
     {
-        if (Resources.KernelDlm.ObjectionTo(cluster) is not { } why) return;
+        if (Resources.KernelDlm.ObjectionTo(cluster) is not { } reason) return;
         var id = cluster.Resources.First(Resources.KernelDlm.IsController).Id;
-        ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {why}");
+        ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {reason}");
     }
 
     /// <summary>
@@ -177,7 +183,7 @@ internal sealed class ClusterImport(
             ledger.Add(ticket.Id, ImportImpact.Placement, $"the ticket {ticket.Id} has to be granted again");
         foreach (var attributes in input.Status.Select(node => new Attributes(ledger, node.Attributes)))
         foreach (var name in (string[])["standby", "maintenance"])
-            if (attributes.Flag(name, otherwise: false))
-                attributes.Remark(name, ImportImpact.Placement, "is left out: set it with 'ocf node'");
+            if (attributes.ConsumeBoolean(name, defaultValue: false))
+                attributes.AddRemark(name, ImportImpact.Placement, "is left out: set it with 'ocf node'");
     }
 }

@@ -29,10 +29,10 @@ internal sealed class ConstraintImport(
     /// <summary>Imports a location, once for each resource that it names.</summary>
     public void Add(LocationConstraint location)
     {
-        foreach (var id in Resolve(location.Resources).DefaultIfEmpty(""))
-            if (fencing.TargetsOf(id) is { } targets) LeaveOutForDevice(location, targets);
+        foreach (var id in ExpandTags(location.Resources).DefaultIfEmpty(""))
+            if (fencing.TargetsOf(id) is { } targets) ReportDeviceLocation(location, targets);
             else if (GroupOf(id) is { } group) Add(location with { Resources = [id] }, group);
-            else LeaveOut(location.Id, id);
+            else ReportMissingResource(location.Id, id);
         if (Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id)) ReportMove(location);
     }
 
@@ -45,7 +45,7 @@ internal sealed class ConstraintImport(
         if (location.Resources is not [var id] || GroupOf(id) is null) return;
         if (location.Node is not null && nodes.Find(location.Node) is null) return;
         var expires = location.Rules.SelectMany(rule => rule.Conditions).Any(each => each is DateCondition);
-        ledger.Inherit(
+        ledger.AddInherited(
             location.Id, ImportImpact.Placement,
             $"{location.Id} is left over from a move or ban of {id}, and holds here "
             + $"{(expires ? "until its date" : "permanently")}, even after 'ocf resource clear': delete it from the "
@@ -54,36 +54,36 @@ internal sealed class ConstraintImport(
 
     private void Add(LocationConstraint location, ResourceGroup group)
     {
-        if (location.Discovery != LocationConstraint.Always && !MaySkipProbes(location))
+        if (location.Discovery != LocationConstraint.Always && !CanKeepDiscovery(location))
         {
             ledger.Add(
                 location.Id, ImportImpact.Operation,
                 $"resource-discovery of {location.Id} is left out: Ocf probes every node that may run the resource");
-            if (location.Discovery == LocationConstraint.Exclusive) BanOthers(location);
+            if (location.Discovery == LocationConstraint.Exclusive) BanOtherNodes(location);
             location = location with { Discovery = LocationConstraint.Always };
         }
 
         if (location.Node is null && location.Rules.Count > 0)
             foreach (var rule in location.Rules)
-                AddRule(location, rule);
-        else if (nodes.Find(location.Node) is { } node) AddNode(location, group, node.Index);
-        else Report(location.Id, $"there is no node '{location.Node}'");
+                AddRuleLocation(location, rule);
+        else if (nodes.Find(location.Node) is { } node) AddNodeLocation(location, group, node.Index);
+        else ReportOmitted(location.Id, $"there is no node '{location.Node}'");
     }
 
     /// <summary>
     /// Emulates exclusive discovery with a ban, because it also keeps a resource off all nodes that no exclusive
     /// location selects.
     /// </summary>
-    private void BanOthers(LocationConstraint location)
+    private void BanOtherNodes(LocationConstraint location)
     {
-        var all = input.Locations.Where(each => each.Discovery == LocationConstraint.Exclusive
-            && Resolve(each.Resources).Contains(location.Resources[0])).ToList();
-        if (all.TrueForAll(each => each.Node is null && !MaySkipProbes(each))
-            && RuleImport.NoneOf(all.SelectMany(each => each.Rules)) is { } ban)
+        var exclusiveLocations = input.Locations.Where(each => each.Discovery == LocationConstraint.Exclusive
+            && ExpandTags(each.Resources).Contains(location.Resources[0])).ToList();
+        if (exclusiveLocations.TrueForAll(each => each.Node is null && !CanKeepDiscovery(each))
+            && RuleImport.BanWhereNoneHolds(exclusiveLocations.SelectMany(each => each.Rules)) is { } ban)
         {
             // The ban covers all exclusive locations of the resource, so only the first one adds it.
-            if (all[0].Id == location.Id)
-                AddRule(location with { Role = Role.Unknown, Discovery = LocationConstraint.Always }, ban);
+            if (exclusiveLocations[0].Id == location.Id)
+                AddRuleLocation(location with { Role = Role.Unknown, Discovery = LocationConstraint.Always }, ban);
         }
         else ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} is not exclusive here: ban other nodes");
     }
@@ -92,14 +92,14 @@ internal sealed class ConstraintImport(
     /// Reports that a fence device's location is left out. No node fences itself, so this matters only for a ban, and
     /// only if the device has a target other than the banned node.
     /// </summary>
-    private void LeaveOutForDevice(LocationConstraint location, NodeSet targets)
+    private void ReportDeviceLocation(LocationConstraint location, NodeSet targets)
     {
-        var bans = location.Rules.Select(rule => rule.Score).Append(location.Score).Min() <= Score.MinusInfinity;
+        var isBan = location.Rules.Select(rule => rule.Score).Append(location.Score).Min() <= Score.MinusInfinity;
         var node = location.Rules is [{ Conditions: [AttributeCondition("#uname", "eq", var name, _, _)] }]
             ? name
             : location.Node;
-        var isLoss = bans && !(targets - nodes.FindAll([node])).IsEmpty;
-        Report(
+        var isLoss = isBan && !(targets - nodes.FindAll([node])).IsEmpty;
+        ReportOmitted(
             location.Id, "every node but the target may use a fence device",
             isLoss ? ImportImpact.Fencing : ImportImpact.Cosmetic);
     }
@@ -108,7 +108,7 @@ internal sealed class ConstraintImport(
     /// Whether the location's <c>resource-discovery</c> can be kept. A node probes all members of a group or none, so a
     /// rule must name the whole group.
     /// </summary>
-    private bool MaySkipProbes(LocationConstraint location)
+    private bool CanKeepDiscovery(LocationConstraint location)
     {
         if (IsCloneRole(location.Role)) return false;
         if (!location.Rules.All(rule => !IsCloneRole(rule.Role) && FixedFacts.Decide(rule))) return false;
@@ -125,7 +125,7 @@ internal sealed class ConstraintImport(
     /// Imports a location for one node. A plain score is added to the group's scores. In an opt-in cluster a score of
     /// zero differs from no score, so it remains a constraint.
     /// </summary>
-    private void AddNode(LocationConstraint location, ResourceGroup group, int node)
+    private void AddNodeLocation(LocationConstraint location, ResourceGroup group, int node)
     {
         var name = nodes.All[node].Name;
         var sum = Score.Add(group.Scores[node], location.Score);
@@ -133,29 +133,30 @@ internal sealed class ConstraintImport(
         var isPlainScore = role == Role.Unknown && location.Discovery == LocationConstraint.Always
             && (isSymmetric || sum != 0);
         if (isPlainScore && group.Scores is int[] scores) scores[node] = sum;
-        else if (PartsOf(group.Id, IsCloneRole(role)) is not { } parts) LeaveOut(location.Id, location.Resources);
+        else if (ExpandInstances(group.Id, IsCloneRole(role)) is not { } parts)
+            ReportMissingResource(location.Id, location.Resources);
         else
             _locations.AddRange(parts.Select(part => location with
             {
-                Id = $"{Word(role)}{part} on {name}", Resources = [part], Node = name, Role = role,
+                Id = $"{FormatRolePrefix(role)}{part} on {name}", Resources = [part], Node = name, Role = role,
             }));
     }
 
-    private void AddRule(LocationConstraint location, Rule rule)
+    private void AddRuleLocation(LocationConstraint location, Rule rule)
     {
         var role = rule.Role > location.Role ? rule.Role : location.Role;
-        rule = RuleImport.Renamed(rule, nodes);
-        foreach (var name in RuleImport.UnknownIn(rule))
+        rule = RuleImport.WithOcfNodeNames(rule, nodes);
+        foreach (var name in RuleImport.FindUnknownAttributes(rule))
             ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} asks for {name}, which no node has here");
         // Only a rule that can be written to a cluster file and read back is supported.
         if (RuleText.Write(rule) is not { } text || RuleText.Read([text]) is null)
-            Report(location.Id, "a rule can only test the date, or compare a node attribute with one word");
-        else if (PartsOf(resources.NameOf(location.Resources[0]), IsCloneRole(role)) is not { } parts)
-            LeaveOut(location.Id, location.Resources);
+            ReportOmitted(location.Id, "a rule can only test the date, or compare a node attribute with one word");
+        else if (ExpandInstances(resources.NameOf(location.Resources[0]), IsCloneRole(role)) is not { } parts)
+            ReportMissingResource(location.Id, location.Resources);
         else
             _locations.AddRange(parts.Select(name => location with
             {
-                Id = $"{Word(role)}{name} if {text}",
+                Id = $"{FormatRolePrefix(role)}{name} if {text}",
                 Resources = [name],
                 Role = role,
                 Rules = [rule with { Id = "", Role = Role.Unknown }],
@@ -169,17 +170,20 @@ internal sealed class ConstraintImport(
     public void Add(ColocationConstraint colocation)
     {
         var pair = colocation with { Sets = [] };
-        if (colocation.Sets.Count == 0) AddPairs(pair, Resolve([pair.Dependent]), Resolve([pair.Primary]));
+        if (colocation.Sets.Count == 0) AddPairs(pair, ExpandTags([pair.Dependent]), ExpandTags([pair.Primary]));
         foreach (var set in colocation.Sets.Where(each => each.Sequential))
         {
-            var ids = Resolve(set.Resources);
-            var inner = pair with { DependentRole = set.Role, PrimaryRole = set.Role, Score = set.Score ?? pair.Score };
+            var ids = ExpandTags(set.Resources);
+            var withinSet =
+                pair with { DependentRole = set.Role, PrimaryRole = set.Role, Score = set.Score ?? pair.Score };
             // With a negative score, a resource avoids all earlier ones, and not only its predecessor.
-            for (var i = 1; i < ids.Length; i++) AddPairs(inner, [ids[i]], inner.Score < 0 ? ids[..i] : [ids[i - 1]]);
+            for (var i = 1; i < ids.Length; i++)
+                AddPairs(withinSet, [ids[i]], withinSet.Score < 0 ? ids[..i] : [ids[i - 1]]);
         }
 
         foreach (var (set, next) in colocation.Sets.Zip(colocation.Sets.Skip(1)))
-            AddPairs(pair with { DependentRole = set.Role, PrimaryRole = next.Role }, Head(set), Tail(next));
+            AddPairs(pair with { DependentRole = set.Role, PrimaryRole = next.Role }, GetFirstResources(set),
+                GetLastResources(next));
     }
 
     public void Add(TicketConstraint ticket)
@@ -188,12 +192,14 @@ internal sealed class ConstraintImport(
         var singleResourceSet = new ResourceSet(
             [ticket.Resource], Sequential: false, RequireAll: true, Action: null, ticket.Role, Score: null);
         foreach (var set in ticket.Sets.DefaultIfEmpty(singleResourceSet))
-        foreach (var id in Resolve(set.Resources))
-            if (PartsOf(resources.NameOf(id), IsCloneRole(set.Role)) is not { } parts) LeaveOut(ticket.Id, id);
+        foreach (var id in ExpandTags(set.Resources))
+            if (ExpandInstances(resources.NameOf(id), IsCloneRole(set.Role)) is not { } parts)
+                ReportMissingResource(ticket.Id, id);
             else
                 _tickets.AddRange(parts.Select(name => ticket with
                 {
-                    Id = $"{Word(set.Role)}{name} needs {ticket.Ticket}", Resource = name, Role = set.Role, Sets = [],
+                    Id = $"{FormatRolePrefix(set.Role)}{name} needs {ticket.Ticket}", Resource = name, Role = set.Role,
+                    Sets = [],
                 }));
     }
 
@@ -203,30 +209,32 @@ internal sealed class ConstraintImport(
     /// </summary>
     public void Add(OrderConstraint order)
     {
-        if (order.Sets.Count == 0) AddPairs(order, Resolve([order.First]), Resolve([order.Then]));
+        if (order.Sets.Count == 0) AddPairs(order, ExpandTags([order.First]), ExpandTags([order.Then]));
         foreach (var set in order.Sets.Where(each => each.Sequential))
-        foreach (var (first, then) in Resolve(set.Resources).Zip(Resolve(set.Resources).Skip(1)))
-            AddPairs(Between(set, set), [first], [then]);
+        foreach (var (first, then) in ExpandTags(set.Resources).Zip(ExpandTags(set.Resources).Skip(1)))
+            AddPairs(CreateOrderBetween(set, set), [first], [then]);
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
             AddPairs(
-                Between(set, next) with { RequireAll = set.RequireAll },
-                set.RequireAll ? Tail(set) : Resolve(set.Resources), Head(next));
+                CreateOrderBetween(set, next) with { RequireAll = set.RequireAll },
+                set.RequireAll ? GetLastResources(set) : ExpandTags(set.Resources), GetFirstResources(next));
 
-        OrderConstraint Between(ResourceSet first, ResourceSet then) => order with
+        OrderConstraint CreateOrderBetween(ResourceSet first, ResourceSet then) => order with
         {
             FirstAction = first.Action ?? "start", ThenAction = then.Action ?? "start", RequireAll = true, Sets = [],
         };
     }
 
     /// <summary>Replaces each tag or template with its resources.</summary>
-    private string[] Resolve(IEnumerable<string> ids) =>
+    private string[] ExpandTags(IEnumerable<string> ids) =>
         [.. ids.SelectMany(id => input.Tags.FirstOrDefault(tag => tag.Key == id).Value ?? [id])];
 
     /// <summary>Returns the first resource of a sequential set, or all resources of any other set.</summary>
-    private string[] Head(ResourceSet set) => [.. Resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
+    private string[] GetFirstResources(ResourceSet set) =>
+        [.. ExpandTags(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
     /// <summary>Returns the last resource of a sequential set, or all resources of any other set.</summary>
-    private string[] Tail(ResourceSet set) => [.. Resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
+    private string[] GetLastResources(ResourceSet set) =>
+        [.. ExpandTags(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 
     private void AddPairs(ColocationConstraint pair, string[] dependents, string[] primaries)
     {
@@ -251,39 +259,42 @@ internal sealed class ConstraintImport(
     /// <summary>Adds an order in which <paramref name="later"/> waits for any one of the earlier resources.</summary>
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
-        var firsts = Array.ConvertAll(earlier, id => SubjectsOf(id, IsRoleAction(order.FirstAction)));
+        var firsts = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
         if (order.Kind != OrderKind.Mandatory || firsts.Length == 0 || firsts.Contains(null)
-            || SubjectsOf(later, IsRoleAction(order.ThenAction)) is not { } thens)
+            || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thens)
         {
-            if (order.Kind == OrderKind.Mandatory) LeaveOut(order.Id, [.. earlier, later]);
-            else Report(order.Id, "require-all=false needs a mandatory order");
+            if (order.Kind == OrderKind.Mandatory) ReportMissingResource(order.Id, [.. earlier, later]);
+            else ReportOmitted(order.Id, "require-all=false needs a mandatory order");
             return;
         }
 
-        var any = firsts.SelectMany(each => each ?? []).Distinct().ToList();
-        var sentence = string.Join(" or ", any.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
+        var alternatives = firsts.SelectMany(each => each ?? []).Distinct().ToList();
+        var alternativesText =
+            string.Join(" or ", alternatives.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
         foreach (var then in thens)
             _orders.Add(OrderConstraint.AfterAny(
-                [.. any.Select(first => first.Id)], order.FirstAction, then.Id, order.ThenAction, order.Symmetrical)
-                with { Id = $"{sentence} then {OrderConstraint.Word(order.ThenAction)}{then.Name}" });
+                [.. alternatives.Select(first => first.Id)], order.FirstAction, then.Id, order.ThenAction,
+                order.Symmetrical)
+                with { Id = $"{alternativesText} then {OrderConstraint.Word(order.ThenAction)}{then.Name}" });
     }
 
     private void AddPair(ColocationConstraint pair)
     {
-        if (SubjectsOf(pair.Dependent, IsCloneRole(pair.DependentRole)) is not { } dependents
-            || SubjectsOf(pair.Primary, IsCloneRole(pair.PrimaryRole)) is not { } primaries)
-            LeaveOut(pair.Id, pair.Dependent, pair.Primary);
-        else if (dependents.Intersect(primaries).Any()) Report(pair.Id, "both sides are the same resource here");
+        if (ResolveSide(pair.Dependent, IsCloneRole(pair.DependentRole)) is not { } dependents
+            || ResolveSide(pair.Primary, IsCloneRole(pair.PrimaryRole)) is not { } primaries)
+            ReportMissingResource(pair.Id, pair.Dependent, pair.Primary);
+        else if (dependents.Intersect(primaries).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
         // Pacemaker would place the dependent with any instance, whereas the expanded pairs would demand all of them.
-        else if (pair.Score > 0 && primaries is [var (one, _), _, ..])
-            Report(pair.Id, $"write it for one instance here, such as {one}");
+        else if (pair.Score > 0 && primaries is [var (firstInstance, _), _, ..])
+            ReportOmitted(pair.Id, $"write it for one instance here, such as {firstInstance}");
         else
             _colocations.AddRange(
                 from dependent in dependents
                 from primary in primaries
                 select pair with
                 {
-                    Id = $"{Word(pair.DependentRole)}{dependent.Name} with {Word(pair.PrimaryRole)}{primary.Name}",
+                    Id =
+                        $"{FormatRolePrefix(pair.DependentRole)}{dependent.Name} with {FormatRolePrefix(pair.PrimaryRole)}{primary.Name}",
                     Dependent = dependent.Id,
                     Primary = primary.Id,
                 });
@@ -291,13 +302,14 @@ internal sealed class ConstraintImport(
 
     private void AddPair(OrderConstraint pair)
     {
-        if (SubjectsOf(pair.First, IsRoleAction(pair.FirstAction)) is not { } firsts
-            || SubjectsOf(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thens)
-            LeaveOut(pair.Id, pair.First, pair.Then);
-        else if (firsts.Intersect(thens).Any()) Report(pair.Id, "both sides are the same resource here");
+        if (ResolveSide(pair.First, IsRoleAction(pair.FirstAction)) is not { } firsts
+            || ResolveSide(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thens)
+            ReportMissingResource(pair.Id, pair.First, pair.Then);
+        else if (firsts.Intersect(thens).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
         // In Pacemaker, a resource that is ordered after a clone needs only one running instance.
         else if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
-            && resources.UniqueOf(resources.NameOf(pair.First) ?? "") is { } clone && !resources.NeedsAll(clone))
+            && resources.FindUniqueClone(resources.NameOf(pair.First) ?? "") is { } clone
+            && !resources.RequiresAllInstances(clone))
             AddAfterAny(pair, [pair.First], pair.Then);
         else
             _orders.AddRange(
@@ -316,12 +328,12 @@ internal sealed class ConstraintImport(
     /// Returns the instances of a globally unique clone or bundle, or else the resource itself. Returns null if the
     /// resource was left out or lacks the needed roles.
     /// </summary>
-    private string[]? PartsOf(string? name, bool needsRoles)
+    private string[]? ExpandInstances(string? name, bool needsRoles)
     {
         if (name is null) return null;
-        if (resources.UniqueOf(name) is not { } clone)
+        if (resources.FindUniqueClone(name) is not { } clone)
         {
-            if (needsRoles && resources.GroupWith(name)?.IsPromotable != true) return null;
+            if (needsRoles && resources.FindGroup(name)?.IsPromotable != true) return null;
             return [name];
         }
 
@@ -333,9 +345,9 @@ internal sealed class ConstraintImport(
     /// Returns the resources for one side of a colocation or order. A role there refers to any instance, so the first
     /// instance represents them all.
     /// </summary>
-    private (string Id, string Name)[]? SubjectsOf(string id, bool needsRoles)
+    private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {
-        if (resources.NameOf(id) is not { } name || PartsOf(name, needsRoles) is not { } parts) return null;
+        if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } parts) return null;
         if (needsRoles) return [(parts[0], name)];
         return Array.ConvertAll(parts, part => (part, part));
     }
@@ -346,25 +358,25 @@ internal sealed class ConstraintImport(
     private static bool IsRoleAction(string action) => action is "promote" or "demote";
 
     /// <summary>Returns "promoted " or "unpromoted " for a constraint's name, and nothing for other roles.</summary>
-    public static string Word(Role role) =>
+    public static string FormatRolePrefix(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
 
     /// <summary>
     /// Reports a constraint that is left out because one of its resources is missing or lacks the role.
     /// </summary>
-    private void LeaveOut(string id, params IReadOnlyList<string> named) => Report(
-        id, named.FirstOrDefault(each => resources.NameOf(each) is null) switch
+    private void ReportMissingResource(string id, params IReadOnlyList<string> resourceIds) => ReportOmitted(
+        id, resourceIds.FirstOrDefault(each => resources.NameOf(each) is null) switch
         {
             null => "it names a role that the resource does not have here",
             var device when fencing.TargetsOf(device) is not null => $"the fence device {device} is no resource here",
             var missing => $"no resource '{missing}' was imported",
         });
 
-    private void Report(string id, string why, ImportImpact impact = ImportImpact.Placement) =>
-        ledger.Add(id, impact, $"the constraint {id} is left out: {why}");
+    private void ReportOmitted(string id, string reason, ImportImpact impact = ImportImpact.Placement) =>
+        ledger.Add(id, impact, $"the constraint {id} is left out: {reason}");
 
     private ResourceGroup? GroupOf(string id) =>
         resources.NameOf(id) is { } name
-            ? resources.UniqueOf(name)?.Pattern ?? resources.GroupWith(name)
+            ? resources.FindUniqueClone(name)?.Pattern ?? resources.FindGroup(name)
             : null;
 }

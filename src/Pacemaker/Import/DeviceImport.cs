@@ -19,7 +19,7 @@ internal sealed class DeviceImport(
     private const string RebootAction = "pcmk_reboot_action";
 
     /// <summary>Agents that power the one machine at their address, whichever node they are asked to fence.</summary>
-    private const string Boards =
+    private const string SingleMachineAgents =
         "fence_ipmilan* fence_ilo fence_ilo? fence_ilo*_ssh fence_ilo_mp fence_idrac fence_imm fence_redfish fence_rs? "
         + "fence_amt* fence_alom";
 
@@ -41,21 +41,23 @@ internal sealed class DeviceImport(
     /// <summary>Returns the fence device, or null if it is left out.</summary>
     /// <param name="reboots">Whether <c>stonith-action</c> asks for a reboot.</param>
     /// <param name="likelyTarget">The target to assume for a single-machine device that does not name its node.</param>
-    public FencingDevice? Make(bool reboots, NodeSet likelyTarget, SbdImport sbd)
+    public FencingDevice? Translate(bool reboots, NodeSet likelyTarget, SbdImport sbd)
     {
         var agent = SbdImport.HasDisk(path[0]) ? FencingDevice.PoisonPillAgent : _legacy?.Agent ?? path[0].Type;
-        if (_meta.Consume("target-role", CibValue.RoleOf) == Role.Stopped) return Omit("it is disabled");
+        if (_meta.Consume("target-role", CibValue.ParseRole) == Role.Stopped) return Omit("it is disabled");
         if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent == "fence_legacy")
             return Omit($"no fence agent is known to replace {agent}; add a device with a fence_* agent");
-        if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode) return Omit(SbdImport.NoPair);
+        if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode)
+            return Omit(SbdImport.TwoNodeWatchdogMessage);
         foreach (var operation in path[0].Operations)
             ledger.Omit(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
         var device = new FencingDevice(
-            Index: 0, PlainName.Of(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
+            Index: 0, NameSanitizer.Sanitize(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
         if (device.Id != _id)
-            ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {PlainName.WhyChanged(_id)}");
+            ledger.Add(
+                _id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {NameSanitizer.ExplainChange(_id)}");
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Consume("provides");
         if (device.IsHeuristic)
             ledger.Add(
@@ -63,17 +65,17 @@ internal sealed class DeviceImport(
                 $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
                 + "but does not keep a node without quorum from fencing itself");
         var map = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
-        if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];
-        device = device with { Parameters = device.IsWatchdog ? [] : Parameters(device) };
+        if (_legacy is not null) map = [.. _legacy.ConsumeHosts(_parameters), .. map];
+        device = device with { Parameters = device.IsWatchdog ? [] : ImportParameters(device) };
         device = WithAction(device, reboots);
-        device = device with { Targets = Targets(device, map, likelyTarget) };
+        device = device with { Targets = ImportTargets(device, map, likelyTarget) };
         device = WithDelays(device);
-        return device.IsWatchdog ? sbd.Complete(device, path[0], _parameters) : WithPlugs(device, map);
+        return device.IsWatchdog ? sbd.CompleteDevice(device, path[0], _parameters) : WithHostMap(device, map);
     }
 
-    private FencingDevice? Omit(string why)
+    private FencingDevice? Omit(string reason)
     {
-        ledger.Omit(_id, ImportImpact.Fencing, $"the fence device {_id} is left out: {why}");
+        ledger.Omit(_id, ImportImpact.Fencing, $"the fence device {_id} is left out: {reason}");
         return null;
     }
 
@@ -81,25 +83,25 @@ internal sealed class DeviceImport(
     /// Consumes and returns the parameters that stay with the device. The host map and a standard reboot action are
     /// imported separately, and the agent parameters of a legacy agent are translated.
     /// </summary>
-    private List<KeyValuePair<string, string>> Parameters(FencingDevice device)
+    private List<KeyValuePair<string, string>> ImportParameters(FencingDevice device)
     {
         var rules = new FenceParameters(device);
-        var obeyed = _parameters.Names.Where(name => name is not (HostMap.Parameter or "priority")
+        var supportedNames = _parameters.Names.Where(name => name is not (HostMap.Parameter or "priority")
             && rules.WhyIgnored(name, _parameters.Peek(name) ?? "") is null
             && (_legacy is null || name.StartsWith("pcmk_", StringComparison.Ordinal))
-            && (name != RebootAction || Reboots(_parameters.Peek(name) ?? "") is null));
+            && (name != RebootAction || ParseRebootAction(_parameters.Peek(name) ?? "") is null));
         if (_legacy is not null)
             ledger.Add(
-                _id, _legacy.Missing is null ? ImportImpact.Setup : ImportImpact.Fencing,
-                $"{path[0].Type} of {_id} became {device.Agent}: {_legacy.Missing ?? "install and test that agent"}");
-        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(obeyed)];
+                _id, _legacy.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
+                $"{path[0].Type} of {_id} became {device.Agent}: {_legacy.MissingSetup ?? "install and test that agent"}");
+        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(supportedNames)];
     }
 
     /// <summary>
     /// Returns true for a reboot action, false for 'off' or the agent's own word for it, and null for any other custom
     /// action.
     /// </summary>
-    private bool? Reboots(string action) =>
+    private bool? ParseRebootAction(string action) =>
         IsReboot(action) ?? (action == _parameters.Peek("pcmk_off_action") ? false : null);
 
     /// <summary>
@@ -109,46 +111,54 @@ internal sealed class DeviceImport(
     private FencingDevice WithAction(FencingDevice device, bool reboots)
     {
         var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
-        var isSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
+        var isPowerSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
-        var own = isCustom || _parameters.Consume($"{RebootAction}|action", Reboots) != false;
-        var timeout = reboots && own ? "pcmk_reboot_timeout|pcmk_off_timeout" : "pcmk_off_timeout|pcmk_reboot_timeout";
+        var deviceAllowsReboot = isCustom || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
+        var timeoutNames = reboots && deviceAllowsReboot
+            ? "pcmk_reboot_timeout|pcmk_off_timeout"
+            : "pcmk_off_timeout|pcmk_reboot_timeout";
         return device with
         {
-            Reboots = reboots && own && isSwitch,
-            Timeout = _parameters.Consume(timeout, CibValue.Timeout) ?? cluster.Properties.FencingTimeout,
+            Reboots = reboots && deviceAllowsReboot && isPowerSwitch,
+            Timeout = _parameters.Consume(timeoutNames, CibValue.ParseTimeout) ?? cluster.Properties.FencingTimeout,
         };
     }
 
     /// <summary>Determines which nodes the device can fence, from its host list and host map.</summary>
-    private NodeSet Targets(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likely)
+    private NodeSet ImportTargets(
+        FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likelyTarget)
     {
         var listed = (_parameters.Consume(HostList) ?? "")
             .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
-        string[] named = [.. listed.Concat(map.Select(entry => entry.Node))];
-        foreach (var name in named.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
+        string[] namedHosts = [.. listed.Concat(map.Select(entry => entry.Node))];
+        foreach (var name in namedHosts.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>(
-            "pcmk_host_check", it => it is "none" or "status" or "static-list" or "dynamic-list" ? it == "none" : null);
+            "pcmk_host_check",
+            check => check is "none" or "status" or "static-list" or "dynamic-list" ? check == "none" : null);
         var plug = new FenceParameters(device).FixedPlug;
-        var isOfOneMachine = plug is not null || (Leftovers.Matches(Boards, device.Agent)
+        var controlsOneMachine = plug is not null || (Leftovers.Matches(SingleMachineAgents, device.Agent)
             && _parameters.Peek("port_as_ip|pcmk_host_argument") is null);
-        if (!isOfOneMachine && named.Length == 0 && fencesAll != true && !device.IsWatchdog)
-            ledger.Assume(
+        if (!controlsOneMachine && namedHosts.Length == 0 && fencesAll != true && !device.IsWatchdog)
+            ledger.AddAssumption(
                 _id, ImportImpact.Fencing,
                 $"{_id} is assumed to fence all nodes: it has no host list, so Pacemaker asks the device; check "
                 + "'targets' with 'ocf fence device test'");
-        if (!isOfOneMachine) return named.Length == 0 || fencesAll == true ? nodes.Ids : nodes.FindAll(named);
-        var targets = nodes.FindAll(listed.Length > 0 ? listed : named);
+        if (!controlsOneMachine)
+            return namedHosts.Length == 0 || fencesAll == true ? nodes.Ids : nodes.FindAll(namedHosts);
+        var targets = nodes.FindAll(listed.Length > 0 ? listed : namedHosts);
         if (targets.Count > 1 && (plug is null || map.Count == 0))
             ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
-        if (named.Length > 0) return targets;
+        if (namedHosts.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
         // Limit the targets, because for any other node the device would confirm a fencing that did not happen.
-        var remedy = likely.IsEmpty ? "write that into 'targets'" : $"check that it is {nodes.NameOf(likely.Lowest)}";
-        ledger.Assume(_id, ImportImpact.Fencing, $"{_id} switches one machine and does not name its node: " + remedy);
-        return likely;
+        var remedy = likelyTarget.IsEmpty
+            ? "write that into 'targets'"
+            : $"check that it is {nodes.NameOf(likelyTarget.Lowest)}";
+        ledger.AddAssumption(
+            _id, ImportImpact.Fencing, $"{_id} switches one machine and does not name its node: " + remedy);
+        return likelyTarget;
     }
 
     /// <summary>
@@ -158,41 +168,45 @@ internal sealed class DeviceImport(
     private FencingDevice WithDelays(FencingDevice device)
     {
         var byTarget = new TimeSpan[nodes.All.Count];
-        var most = _parameters.Time("pcmk_delay_max");
+        var maxDelay = _parameters.ConsumeDuration("pcmk_delay_max");
         var text = _parameters.Consume(DelayBase) ?? "0";
         // The value is either a map from nodes to delays, or one delay for all targets, which gets the empty name.
         foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
         {
             var targets = name == "" ? device.Targets : device.Targets & nodes.FindAll([name]);
-            if (CibValue.Time(value) is { } time && (name == "" || nodes.Find(name) is not null))
+            if (CibValue.ParseDuration(value) is { } time && (name == "" || nodes.Find(name) is not null))
                 foreach (var target in targets)
-                    byTarget[target.Index] = most > TimeSpan.Zero && most < time ? most : time;
-            else _parameters.Remark(DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
+                    byTarget[target.Index] = maxDelay > TimeSpan.Zero && maxDelay < time ? maxDelay : time;
+            else _parameters.AddRemark(
+                DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
         }
 
         // A plain delay is equivalent if each node would wait equally long for all of its targets.
         var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
         return byNode.All(delays => delays.Count() <= 1)
-            ? device with { DelayMax = most, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
-            : device with { DelayMax = most, Delays = new TimeSpan[byTarget.Length], TargetDelays = byTarget };
+            ? device with { DelayMax = maxDelay, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
+            : device with { DelayMax = maxDelay, Delays = new TimeSpan[byTarget.Length], TargetDelays = byTarget };
     }
 
     /// <summary>
     /// Adds the host map where one is needed. The device still knows a renamed node by its previous name.
     /// </summary>
-    private FencingDevice WithPlugs(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map)
+    private FencingDevice WithHostMap(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map)
     {
         // Without a fixed key, fence_scsi gets each node's reservation key through the host map.
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
-        var given = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
-        var inOrder = given.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
-        var entries = inOrder.Select(node =>
+        var plugsByNode = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
+        var orderedNodes =
+            plugsByNode.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
+        var entries = orderedNodes.Select(node =>
         {
-            var plug = needsKeys ? ReservationKey(node) : given[node].LastOrDefault(nodes.PacemakerNames[node.Index]);
+            var plug = needsKeys
+                ? ComputeReservationKey(node)
+                : plugsByNode[node].LastOrDefault(nodes.PacemakerNames[node.Index]);
             return (Node: nodes.NameOf(node), Plug: plug);
         });
-        var isNeeded = needsKeys || given.Count > 0
+        var isNeeded = needsKeys || plugsByNode.Count > 0
             || (new FenceParameters(device).FixedPlug is null && entries.Any(each => each.Node != each.Plug));
         if (!isNeeded) return device;
         var parameters = device.Parameters.Where(each => !needsKeys || each.Key != "pcmk_host_argument").ToList();
@@ -203,7 +217,7 @@ internal sealed class DeviceImport(
     /// <summary>
     /// Computes the key that fence_scsi derives from Corosync's data, so that the existing registrations stay valid.
     /// </summary>
-    private string ReservationKey(NodeId node)
+    private string ComputeReservationKey(NodeId node)
     {
         var isHashed = _parameters.Peek("key_value") == "hash";
         return Hash(cluster.Name) + (isHashed ? Hash(nodes.PacemakerNames[node.Index]) : $"{node.Index:d4}");

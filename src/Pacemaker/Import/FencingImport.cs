@@ -11,7 +11,7 @@ internal sealed class FencingImport(
     SchedulerInput input, IReadOnlyList<CibFencingLevel> levels, NodeImport nodes, Attributes options,
     ImportLedger ledger)
 {
-    private const string Action = "fencing-action|stonith-action";
+    private const string ActionOption = "fencing-action|stonith-action";
 
     private readonly List<FencingDevice> _devices = [];
     private readonly Dictionary<string, NodeSet> _targets = new(StringComparer.Ordinal);
@@ -20,8 +20,8 @@ internal sealed class FencingImport(
     public static ResourceDefinition? WithoutDevices(ResourceDefinition resource)
     {
         if (resource.Children.Count == 0) return resource.Class == "stonith" ? null : resource;
-        var rest = resource.Children.Select(WithoutDevices).OfType<ResourceDefinition>().ToList();
-        return rest.Count == 0 ? null : resource with { Children = rest };
+        var remainingChildren = resource.Children.Select(WithoutDevices).OfType<ResourceDefinition>().ToList();
+        return remainingChildren.Count == 0 ? null : resource with { Children = remainingChildren };
     }
 
     /// <summary>
@@ -34,25 +34,26 @@ internal sealed class FencingImport(
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
         var sbd = new SbdImport(sbdFile, options, cluster, ledger);
-        var reboots = options.Consume(Action, DeviceImport.IsReboot) ?? true;
-        foreach (var resource in input.Resources) Collect([resource]);
-        var watchdog = sbd.ImpliedWatchdog(_devices);
+        var reboots = options.Consume(ActionOption, DeviceImport.IsReboot) ?? true;
+        foreach (var resource in input.Resources) ImportDevices([resource]);
+        var watchdog = sbd.CreateImpliedWatchdog(_devices);
         if (watchdog is not null) _devices.Add(watchdog);
         if (!reboots && _devices.Exists(device => device.IsWatchdog))
-            options.Remark(Action, ImportImpact.Fencing, "does not apply to a watchdog, which resets its node");
-        return cluster with { Fencing = _devices, Topology = Topology(watchdog) };
+            options.AddRemark(
+                ActionOption, ImportImpact.Fencing, "does not apply to a watchdog, which resets its node");
+        return cluster with { Fencing = _devices, Topology = BuildTopology(watchdog) };
 
         // Imports the devices in a resource, and returns their targets. The path lists the resource and then its
         // containers, from the innermost to the outermost.
-        NodeSet Collect(ResourceDefinition[] path)
+        NodeSet ImportDevices(ResourceDefinition[] path)
         {
             var resource = path[0];
             var targets = NodeSet.Empty;
-            foreach (var child in resource.Children) targets |= Collect([child, .. path]);
+            foreach (var child in resource.Children) targets |= ImportDevices([child, .. path]);
             if (WithoutDevices(resource) is not null) return targets;
             if (resource.Kind != ResourceKind.Primitive)
-                OmitWrapper(resource);
-            else if (new DeviceImport(path, nodes, cluster, ledger).Make(reboots, LikelyTarget(resource.Id), sbd)
+                OmitContainerOptions(resource);
+            else if (new DeviceImport(path, nodes, cluster, ledger).Translate(reboots, GuessTarget(resource.Id), sbd)
                 is { } device)
             {
                 _devices.Add(device with { Index = _devices.Count });
@@ -64,18 +65,18 @@ internal sealed class FencingImport(
         }
     }
 
-    private void OmitWrapper(ResourceDefinition wrapper)
+    private void OmitContainerOptions(ResourceDefinition container)
     {
-        foreach (var set in wrapper.Meta)
+        foreach (var set in container.Meta)
             ledger.Omit(
-                set, ImportImpact.Cosmetic, $"the options of {wrapper.Id} are left out: every node can use a device");
+                set, ImportImpact.Cosmetic, $"the options of {container.Id} are left out: every node can use a device");
     }
 
     /// <summary>
     /// Guesses a device's target: the only node whose levels use the device, or else the only node that the device
     /// avoids. Empty if there is no such node.
     /// </summary>
-    private NodeSet LikelyTarget(string id)
+    private NodeSet GuessTarget(string id)
     {
         var inLevels = nodes.FindAll(levels.Where(each => each.Devices.Contains(id)).Select(each => each.Target));
         var avoided = nodes.FindAll(
@@ -86,20 +87,21 @@ internal sealed class FencingImport(
 
     /// <summary>Builds the fencing levels of each node, and reports the levels that apply to no node.</summary>
     /// <param name="watchdog">Becomes the last level. Pacemaker uses it only for a node without a device.</param>
-    private List<FencingLevel> Topology(FencingDevice? watchdog)
+    private List<FencingLevel> BuildTopology(FencingDevice? watchdog)
     {
         var topology = new List<FencingLevel>();
         var unused = levels.ToList();
         foreach (var node in nodes.Ids)
         {
             // A node uses the levels of only one target. Its own name takes precedence over patterns and attributes.
-            var matching = levels.Where(level => Fits(level, node)).OrderBy(level => level.Target is null);
-            var own = matching.GroupBy(level => (level.Pattern, level.Attribute)).FirstOrDefault()?.ToList() ?? [];
-            unused.RemoveAll(own.Contains);
-            var made = own.OrderBy(level => level.Index).GroupBy(level => level.Index)
-                .Select(same => Level(node, [.. same])).OfType<FencingLevel>().ToList();
-            topology.AddRange(made);
-            if (made.Count > 0 && watchdog is not null) topology.Add(new FencingLevel(node, [watchdog]));
+            var matching = levels.Where(level => AppliesTo(level, node)).OrderBy(level => level.Target is null);
+            var levelsOfNode =
+                matching.GroupBy(level => (level.Pattern, level.Attribute)).FirstOrDefault()?.ToList() ?? [];
+            unused.RemoveAll(levelsOfNode.Contains);
+            var imported = levelsOfNode.OrderBy(level => level.Index).GroupBy(level => level.Index)
+                .Select(sameIndex => BuildLevel(node, [.. sameIndex])).OfType<FencingLevel>().ToList();
+            topology.AddRange(imported);
+            if (imported.Count > 0 && watchdog is not null) topology.Add(new FencingLevel(node, [watchdog]));
         }
 
         foreach (var element in unused.Select(level => level.Element))
@@ -107,7 +109,7 @@ internal sealed class FencingImport(
         return topology;
     }
 
-    private bool Fits(CibFencingLevel level, NodeId node)
+    private bool AppliesTo(CibFencingLevel level, NodeId node)
     {
         if (level.Target is { } name) return nodes.Find(name) == node;
         if (level.Pattern is { } pattern)
@@ -116,11 +118,13 @@ internal sealed class FencingImport(
     }
 
     /// <summary>Merges a node's CIB levels with the same index into one. Returns null if it is left out.</summary>
-    private FencingLevel? Level(NodeId node, CibFencingLevel[] parts)
+    private FencingLevel? BuildLevel(NodeId node, CibFencingLevel[] parts)
     {
-        var named = parts.SelectMany(part => part.Devices).Select(PlainName.Of).Distinct().ToList();
-        var found = named.SelectMany(id => _devices.Where(it => it.Id == id && it.Targets.Contains(node))).ToList();
-        if (found.Count == named.Count && found.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, found);
+        var deviceIds = parts.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
+        var found = deviceIds.SelectMany(
+            id => _devices.Where(device => device.Id == id && device.Targets.Contains(node))).ToList();
+        if (found.Count == deviceIds.Count && found.Count is > 0 and <= FencingLevel.MaxDevices)
+            return new(node, found);
         ledger.Add(
             parts[0].Element, ImportImpact.Fencing,
             $"the level {parts[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "

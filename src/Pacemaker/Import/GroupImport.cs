@@ -10,43 +10,44 @@ namespace Ocf.Pacemaker;
 internal static class GroupImport
 {
     /// <param name="group">The group, with only its own options set.</param>
-    /// <param name="metas">The meta attributes of each member, including inherited ones.</param>
-    public static ResourceGroup Merge(ResourceGroup group, List<Attributes> metas, ClusterProperties properties)
+    /// <param name="memberMetas">The meta attributes of each member, including inherited ones.</param>
+    public static ResourceGroup Merge(ResourceGroup group, List<Attributes> memberMetas, ClusterProperties properties)
     {
         // Each entry is a copy of the group with the options that one member would give it.
-        var members = metas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
-        var isStarted = group.Started || members[0].Started;
+        var memberOptions = memberMetas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
+        var isStarted = group.Started || memberOptions[0].Started;
         // Each running member adds the stickiness that it inherits. Members after a stopped one do not run.
-        var heirs = members.TakeWhile(each => each.Started || !isStarted)
+        var inheritsStickiness = memberOptions.TakeWhile(each => each.Started || !isStarted)
             .Select(each => each.Stickiness == group.Stickiness).ToList();
         var merged = group with
         {
             Started = isStarted,
-            StaysUnpromoted = isStarted && members.Exists(each => each.StaysUnpromoted),
-            Stickiness = heirs.Where(inherits => inherits).Aggregate(0, (sum, _) => Score.Add(sum, group.Stickiness)),
-            IsManaged = members.TrueForAll(each => each.IsManaged),
-            IsUnderMaintenance = members.Exists(each => each.IsUnderMaintenance),
-            MultipleActive = members.Max(each => each.MultipleActive),
+            StaysUnpromoted = isStarted && memberOptions.Exists(each => each.StaysUnpromoted),
+            Stickiness = inheritsStickiness.Where(inherits => inherits)
+                .Aggregate(0, (sum, _) => Score.Add(sum, group.Stickiness)),
+            IsManaged = memberOptions.TrueForAll(each => each.IsManaged),
+            IsUnderMaintenance = memberOptions.Exists(each => each.IsUnderMaintenance),
+            MultipleActive = memberOptions.Max(each => each.MultipleActive),
             // The priority of a member counts only in a fence race.
             Priority = properties.PriorityFencingDelay > TimeSpan.Zero
-                ? members.Max(each => each.Priority)
+                ? memberOptions.Max(each => each.Priority)
                 : group.Priority,
             Members =
             [
                 .. group.Members.Select((member, i) => member with
                 {
-                    Started = members[i].Started || !isStarted,
-                    Stickiness = heirs.ElementAtOrDefault(i) ? 0 : members[i].Stickiness,
+                    Started = memberOptions[i].Started || !isStarted,
+                    Stickiness = inheritsStickiness.ElementAtOrDefault(i) ? 0 : memberOptions[i].Stickiness,
                 }),
             ],
         };
         // Report each option of a member that the merge has changed for some member.
-        foreach (var (meta, member) in metas.Zip(members))
+        foreach (var (meta, member) in memberMetas.Zip(memberOptions))
         foreach (var option in ResourceOptions.Group.Differing(member, group))
         {
             if (ResourceOptions.Member.Options.Any(each => each.Name == option.Name)) continue;
-            if (members.TrueForAll(each => option.TextOf(each) == option.TextOf(merged))) continue;
-            meta.Remark(
+            if (memberOptions.TrueForAll(each => option.TextOf(each) == option.TextOf(merged))) continue;
+            meta.AddRemark(
                 option.Name, option.Name == "priority" ? ImportImpact.Operation : ImportImpact.Placement,
                 $"is an option of the whole group here: {group.Id} has {option.TextOf(merged)}");
         }

@@ -27,46 +27,46 @@ internal sealed class ImportLedger(string file, CibTree tree)
     };
 
     /// <summary>Marks an <c>nvpair</c> as translated, or as covered by a remark of its own.</summary>
-    public void Consume(CibElement pair) => _consumed.Add(pair);
+    public void MarkConsumed(CibElement pair) => _consumed.Add(pair);
 
     /// <summary>Marks an <c>nvpair</c> as having no effect in one of the places where it would apply.</summary>
-    public void Override(CibElement pair) => _overridden.Add(pair);
+    public void MarkOverridden(CibElement pair) => _overridden.Add(pair);
 
     /// <summary>Adds a remark at the line of its source, or at the start of the CIB if that is unknown.</summary>
     /// <param name="source">An element, its id, or an object read from it. See <see cref="ElementOf"/>.</param>
-    public void Add(object? source, ImportImpact impact, string what) =>
-        Add(file, (ElementOf(source) ?? tree.Root).Line, impact, what);
+    public void Add(object? source, ImportImpact impact, string message) =>
+        Add(file, (ElementOf(source) ?? tree.Root).Line, impact, message);
 
-    public void Add(CorosyncSection section, string key, ImportImpact impact, string what) =>
-        Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, what);
+    public void Add(CorosyncSection section, string key, ImportImpact impact, string message) =>
+        Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, message);
 
     /// <summary>Adds a remark about a weakness that the Pacemaker cluster has too.</summary>
-    public void Inherit(object source, ImportImpact impact, string what)
+    public void AddInherited(object source, ImportImpact impact, string message)
     {
-        Add(source, impact, what);
+        Add(source, impact, message);
         _remarks[^1] = _remarks[^1] with { IsInherited = true };
     }
 
     /// <summary>Adds a remark about a value that the files lack and that the import has guessed.</summary>
-    public void Assume(object? source, ImportImpact impact, string what)
+    public void AddAssumption(object? source, ImportImpact impact, string message)
     {
-        Add(source, impact, what);
+        Add(source, impact, message);
         _remarks[^1] = _remarks[^1] with { IsAssumption = true };
     }
 
     /// <summary>
     /// Adds a remark about an operation's timeout. The operation is null if the CIB does not define it.
     /// </summary>
-    public void AddTimeout(CibElement? operation, string resource, ImportImpact impact, string what)
+    public void AddTimeoutRemark(CibElement? operation, string resource, ImportImpact impact, string message)
     {
-        Add(operation ?? ElementOf(resource), impact, what);
+        Add(operation ?? ElementOf(resource), impact, message);
         _remarks[^1] = _remarks[^1] with { NamesDefaultTimeout = operation is null };
     }
 
     /// <summary>Reports that an element is left out. This one remark covers everything inside the element.</summary>
-    public void Omit(object source, ImportImpact impact, string what)
+    public void Omit(object source, ImportImpact impact, string message)
     {
-        Add(source, impact, what);
+        Add(source, impact, message);
         if (ElementOf(source) is { } element) _omitted.Add(element);
     }
 
@@ -74,98 +74,99 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <returns>All remarks, the most severe first. At equal impact, those about the CIB come first.</returns>
     public List<ImportRemark> Close(IEnumerable<CorosyncSection> sections)
     {
-        Audit(tree.Root, ImportImpact.Operation);
-        foreach (var section in sections) Audit(section);
+        ReportUnconsumed(tree.Root, ImportImpact.Operation);
+        foreach (var section in sections) ReportUnconsumed(section);
         return [.. _remarks.Distinct().OrderBy(each => (each.Impact, each.File != file, each.Line))];
     }
 
     /// <summary>
     /// Describes a setting and its owner. Secret values are omitted, because a remark may end up in a report.
     /// </summary>
-    public static string Describe(string name, string value, CibElement? place)
+    public static string Describe(string name, string value, CibElement? element)
     {
         var isSecret = Secrets.IsSecret(name, value)
-            || place?.Parent is { Name: "instance_attributes", Parent.Name: "alert" or "recipient" };
-        while (place is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
-            place = place.Parent;
-        var owner = place is null or { Name: "cluster_property_set" }
+            || element?.Parent is { Name: "instance_attributes", Parent.Name: "alert" or "recipient" };
+        while (element is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
+            element = element.Parent;
+        var owner = element is null or { Name: "cluster_property_set" }
             ? ""
-            : $" of {place.Peek("uname") ?? place.Peek("id") ?? $"<{place.Name}>"}";
+            : $" of {element.Peek("uname") ?? element.Peek("id") ?? $"<{element.Name}>"}";
         return (isSecret ? name : $"{name}={value.ReplaceLineEndings(" ")}") + owner;
     }
 
-    private void Add(string path, int line, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark(path, line, what) { Impact = impact });
+    private void Add(string path, int line, ImportImpact impact, string message) =>
+        _remarks.Add(new ImportRemark(path, line, message) { Impact = impact });
 
-    private void Audit(CorosyncSection section)
+    private void ReportUnconsumed(CorosyncSection section)
     {
-        var defaultValue = section.Name == SbdImport.Section ? ImportImpact.Fencing : ImportImpact.Quorum;
+        var defaultImpact = section.Name == SbdImport.SectionName ? ImportImpact.Fencing : ImportImpact.Quorum;
         if (section.IsUnclosed)
             Add(
-                section.File, section.Line, defaultValue,
+                section.File, section.Line, defaultImpact,
                 $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
-        foreach (var line in section.Skipped)
+        foreach (var line in section.SkippedLines)
             Add(
                 section.File,
                 line,
-                defaultValue,
+                defaultImpact,
                 "this line is left out: it is no setting, or a later line replaces it");
         foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
-            if (Leftovers.Judge($"{{{section.Name}}}", key, value, defaultValue) is var (impact, why))
-                Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");
+            if (Leftovers.Classify($"{{{section.Name}}}", key, value, defaultImpact) is var (impact, reason))
+                Add(section, key, impact, $"{key} of '{section.Name}' is left out: {reason}");
     }
 
     /// <summary>Reports the unconsumed elements, attributes and pairs in a subtree of the CIB.</summary>
-    /// <param name="defaultValue">The impact of an unknown setting in the parent element.</param>
-    private void Audit(CibElement element, ImportImpact defaultValue)
+    /// <param name="defaultImpact">The impact of an unknown setting in the parent element.</param>
+    private void ReportUnconsumed(CibElement element, ImportImpact defaultImpact)
     {
         if (_omitted.Contains(element) || element is { Name: "status", IsRead: true }) return;
-        defaultValue = element.Name switch
+        defaultImpact = element.Name switch
         {
             _ when element.Name == "fencing-topology" || element.Peek("class") == "stonith" => ImportImpact.Fencing,
             "crm_config" or "nodes" or "resources" or "constraints" or "rsc_defaults" => ImportImpact.Placement,
             "operations" or "network" => ImportImpact.Operation,
-            _ => defaultValue,
+            _ => defaultImpact,
         };
         if (element is { IsRead: false, Parent: { } parent })
         {
             if (element is { Name: "acls", Content: [] }) return;
-            if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", defaultValue) is var (impact, why))
-                Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {why}");
+            if (Leftovers.Classify($"<{parent.Name}>", element.Name, "", defaultImpact) is var (impact, reason))
+                Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {reason}");
             return;
         }
 
         if (element is { Name: "nvpair", Parent: { } set } && !_consumed.Contains(element))
-            AuditPair(element, set, defaultValue);
-        foreach (var (name, value, line, use) in element.Unread)
+            ReportUnconsumedPair(element, set, defaultImpact);
+        foreach (var (name, value, line, use) in element.UnreadAttributes)
             if (use == CibUse.Invalid)
-                Add(file, line, defaultValue, $"{Describe(name, value, element)} is left out: Ocf has no such value");
-            else if (Leftovers.Judge($"<{element.Name}>", name, value, defaultValue) is var (impact, why))
-                Add(file, line, impact, $"{Describe(name, value, element)} is left out: {why}");
-        foreach (var child in element.Content) Audit(child, defaultValue);
+                Add(file, line, defaultImpact, $"{Describe(name, value, element)} is left out: Ocf has no such value");
+            else if (Leftovers.Classify($"<{element.Name}>", name, value, defaultImpact) is var (impact, reason))
+                Add(file, line, impact, $"{Describe(name, value, element)} is left out: {reason}");
+        foreach (var child in element.Content) ReportUnconsumed(child, defaultImpact);
     }
 
-    private void AuditPair(CibElement pair, CibElement set, ImportImpact defaultValue)
+    private void ReportUnconsumedPair(CibElement pair, CibElement set, ImportImpact defaultImpact)
     {
-        var (name, value) = AttributeReader.Pair(pair);
+        var (name, value) = AttributeReader.ReadPair(pair);
         // These are the context names that the tables of Leftovers use.
         var context = (set.Parent?.Name, set.Name) switch
         {
             ("crm_config", _) => "property",
             ("node", _) => "node",
             ("op" or "op_defaults", _) => "op",
-            _ when defaultValue == ImportImpact.Fencing => "device",
+            _ when defaultImpact == ImportImpact.Fencing => "device",
             ("group", "meta_attributes") => "group",
             (_, "meta_attributes") => "meta",
             _ => set.Name,
         };
-        (ImportImpact Impact, string Why)? verdict;
+        (ImportImpact Impact, string Why)? classification;
         if (value is null || _overridden.Contains(pair))
-            verdict = (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too");
+            classification = (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too");
         else if (set.Child("rule") is not null)
-            verdict = (
-                Attributes.ImpactOf(name, defaultValue), "only a location can depend on the node or the date here");
-        else verdict = Leftovers.Judge(context, name, value, defaultValue);
-        if (verdict is var (impact, why)) Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {why}");
+            classification = (
+                Attributes.ImpactOf(name, defaultImpact), "only a location can depend on the node or the date here");
+        else classification = Leftovers.Classify(context, name, value, defaultImpact);
+        if (classification is var (impact, reason))
+            Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {reason}");
     }
 }

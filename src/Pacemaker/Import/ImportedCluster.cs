@@ -34,15 +34,16 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
     {
         var (input, tree) = CibReader.ReadTree(cib.Text, now: 0);
         var ledger = new ImportLedger(cib.Name, tree);
-        var file = corosync is { } given ? new CorosyncFile(given.Name, given.Text) : null;
-        var settings = SbdImport.Parse(sbd?.Name ?? "", sbd?.Text ?? "");
-        var import = new ClusterImport(input, tree, file, settings, ledger);
-        var cluster = import.Make();
-        return new ImportedCluster(cluster, ledger.Close([.. file?.Sections ?? [], settings]))
+        var corosyncFile =
+            corosync is { } corosyncSource ? new CorosyncFile(corosyncSource.Name, corosyncSource.Text) : null;
+        var sbdSettings = SbdImport.Parse(sbd?.Name ?? "", sbd?.Text ?? "");
+        var import = new ClusterImport(input, tree, corosyncFile, sbdSettings, ledger);
+        var cluster = import.Build();
+        return new ImportedCluster(cluster, ledger.Close([.. corosyncFile?.Sections ?? [], sbdSettings]))
         {
             Names = import.Names,
             CorosyncIds = import.CorosyncIds,
-            History = RecordedAction.In(cib.Text, cluster),
+            History = RecordedAction.ReadAll(cib.Text, cluster),
         };
     }
 }

@@ -14,7 +14,7 @@ internal static class Leftovers
     /// The only settings that an import drops without a remark. Each column is a list of patterns, separated by
     /// blanks, in which '*' matches any text. A setting's pattern is <c>NAME</c> or <c>NAME=VALUE</c>.
     /// </summary>
-    private static readonly (string Contexts, string Settings)[] Harmless =
+    private static readonly (string Contexts, string Settings)[] HarmlessSettings =
     [
         // Labels, and what Pacemaker records for itself. Ocf probes the state anew.
         ("<*>", "id description"),
@@ -40,7 +40,7 @@ internal static class Leftovers
     /// <summary>
     /// The impact and the reason to report for settings that Ocf lacks. The first row that matches is used.
     /// </summary>
-    private static readonly (string Contexts, string Settings, ImportImpact Impact, string Why)[] Known =
+    private static readonly (string Contexts, string Settings, ImportImpact Impact, string Why)[] UnsupportedSettings =
     [
         ("<configuration> property", "acls enable-acl", Operation, "grant rights to groups of users with 'access'"),
         ("property", "cluster-recheck-interval", Cosmetic, "rules and failures expire on time here"),
@@ -90,18 +90,19 @@ internal static class Leftovers
     /// <summary>
     /// Returns the impact of dropping a setting and the reason for it, or null if the setting is harmless.
     /// </summary>
-    /// <param name="otherwise">The impact of an unknown setting in that place.</param>
-    public static (ImportImpact Impact, string Why)? Judge(
-        string context, string name, string value, ImportImpact otherwise)
+    /// <param name="defaultImpact">The impact of an unknown setting in that place.</param>
+    public static (ImportImpact Impact, string Why)? Classify(
+        string context, string name, string value, ImportImpact defaultImpact)
     {
         // The third form lets a pattern such as NAME=true match every spelling of a Boolean.
-        string[] forms = [name, $"{name}={value}", $"{name}={CibValue.Flag(value)}"];
-        if (Harmless.Any(row => Fits(row.Contexts, row.Settings))) return null;
-        return Known.Where(row => Fits(row.Contexts, row.Settings)).Select(row => (row.Impact, row.Why))
-            .FirstOrDefault((otherwise, "Ocf has none like it"));
+        string[] forms = [name, $"{name}={value}", $"{name}={CibValue.ParseBoolean(value)}"];
+        if (HarmlessSettings.Any(row => MatchesRow(row.Contexts, row.Settings))) return null;
+        return UnsupportedSettings.Where(row => MatchesRow(row.Contexts, row.Settings))
+            .Select(row => (row.Impact, row.Why))
+            .FirstOrDefault((defaultImpact, "Ocf has none like it"));
 
         // The rows for meta attributes also apply to those of a group.
-        bool Fits(string contexts, string settings) =>
+        bool MatchesRow(string contexts, string settings) =>
             (Matches(contexts, context) || (context == "group" && Matches(contexts, "meta")))
             && forms.Any(form => Matches(settings, form));
     }

@@ -20,16 +20,17 @@ internal sealed class NodeImport
         _ledger = ledger;
         List<CorosyncSection> listed = [.. corosync?.Nodes ?? []];
         var connections = input.Resources.Where(IsConnection).ToList();
-        var others = input.Nodes.Where(node => !connections.Exists(each => each.Id == node.Name)).ToList();
-        var unlisted = others.FindAll(node => node.Kind == NodeKind.Member);
+        var nodesWithoutConnection =
+            input.Nodes.Where(node => !connections.Exists(each => each.Id == node.Name)).ToList();
+        var unlisted = nodesWithoutConnection.FindAll(node => node.Kind == NodeKind.Member);
         CheckCount(Math.Max(listed.Count, unlisted.Count));
-        var matches = Match(listed, unlisted);
+        var matches = MatchListedNodes(listed, unlisted);
         // Each network must reach every node, and unlisted and remote nodes have only one address.
-        Rings = unlisted.Count + connections.Count > 0 ? 1 : CountCompleteRings(listed);
-        foreach (var (section, node) in listed.Zip(matches)) AddListed(section, node, corosync?.Section("quorum"));
+        RingCount = unlisted.Count + connections.Count > 0 ? 1 : CountCompleteRings(listed);
+        foreach (var (section, node) in listed.Zip(matches)) AddListed(section, node, corosync?.FindSection("quorum"));
         foreach (var node in unlisted) AddUnlisted(node, listed.Count > 0, corosync is not null);
         foreach (var each in connections) AddRemote(each, input.Nodes.FirstOrDefault(node => node.Name == each.Id));
-        foreach (var node in others.Where(each => each.Kind != NodeKind.Member))
+        foreach (var node in nodesWithoutConnection.Where(each => each.Kind != NodeKind.Member))
             ledger.Omit(
                 node, ImportImpact.Placement,
                 $"the remote node {node.Name} is left out: no ocf:pacemaker:remote has it");
@@ -46,24 +47,24 @@ internal sealed class NodeImport
     public Dictionary<string, uint> CorosyncIds { get; } = [];
 
     /// <summary>The number of Corosync rings (networks) that are imported.</summary>
-    public int Rings { get; }
+    public int RingCount { get; }
 
     /// <summary>A placeholder address from the range reserved for documentation, which no machine has.</summary>
-    private string Placeholder => $"192.0.2.{_nodes.Count + 1}";
+    private string PlaceholderAddress => $"192.0.2.{_nodes.Count + 1}";
 
     /// <summary>Whether the resource is Pacemaker's connection to a remote node. Ocf needs no such resource.</summary>
     public static bool IsConnection(ResourceDefinition resource) =>
         resource is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
 
     /// <summary>Finds a node by its name in Pacemaker. Returns null if there is none.</summary>
-    public NodeId? Find(string? previousName)
+    public NodeId? Find(string? pacemakerName)
     {
-        var index = _pacemakerNames.FindIndex(each => NodeName.Same(each, previousName));
+        var index = _pacemakerNames.FindIndex(each => NodeName.Same(each, pacemakerName));
         return index >= 0 ? new NodeId((byte)index) : null;
     }
 
-    public NodeSet FindAll(IEnumerable<string?> previousNames) =>
-        previousNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
+    public NodeSet FindAll(IEnumerable<string?> pacemakerNames) =>
+        pacemakerNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
 
     public string NameOf(NodeId node) => _nodes[node.Index].Name;
 
@@ -86,7 +87,7 @@ internal sealed class NodeImport
     /// Whether the node's id derives from this address. Without a nodeid, Corosync uses the IPv4 address, possibly with
     /// its highest bit cleared.
     /// </summary>
-    private static bool HasIdOf(NodeDefinition node, string? address)
+    private static bool HasIdFromAddress(NodeDefinition node, string? address)
     {
         if (AddressText.Parse(address)?.GetAddressBytes() is not { Length: 4 } bytes) return false;
         var id = BinaryPrimitives.ReadUInt32BigEndian(bytes);
@@ -94,26 +95,27 @@ internal sealed class NodeImport
     }
 
     /// <summary>
-    /// Finds the CIB node for each section of the node list, and removes it from <paramref name="free"/>. The strongest
-    /// evidence is tried first: the name, the id, the short host name, and then a guess.
+    /// Finds the CIB node for each section of the node list, and removes it from <paramref name="unmatched"/>. The
+    /// strongest evidence is tried first: the name, the id, the short host name, and then a guess.
     /// </summary>
-    private NodeDefinition?[] Match(List<CorosyncSection> listed, List<NodeDefinition> free)
+    private NodeDefinition?[] MatchListedNodes(List<CorosyncSection> listed, List<NodeDefinition> unmatched)
     {
         var matches = new NodeDefinition?[listed.Count];
-        Pass((section, node) => NodeName.Same(node.Name, section["name"] ?? section["ring0_addr"]));
-        Pass((section, node) => section["nodeid"] is { } id ? id == node.Id : HasIdOf(node, section["ring0_addr"]));
-        Pass((section, node) => (section["name"] ?? section["ring0_addr"]) is { } host
+        MatchRemaining((section, node) => NodeName.Same(node.Name, section["name"] ?? section["ring0_addr"]));
+        MatchRemaining((section, node) =>
+            section["nodeid"] is { } id ? id == node.Id : HasIdFromAddress(node, section["ring0_addr"]));
+        MatchRemaining((section, node) => (section["name"] ?? section["ring0_addr"]) is { } host
             && AddressText.Parse(host) is null && NodeName.Same(node.Name.Split('.')[0], host.Split('.')[0]));
-        Pass((section, _) => section["name"] is null, isGuess: true);
+        MatchRemaining((section, _) => section["name"] is null, isGuess: true);
         return matches;
 
-        void Pass(Func<CorosyncSection, NodeDefinition, bool> fits, bool isGuess = false)
+        void MatchRemaining(Func<CorosyncSection, NodeDefinition, bool> isMatch, bool isGuess = false)
         {
             foreach (var (i, section) in listed.Index())
             {
-                if (matches[i] is not null || free.Find(each => fits(section, each)) is not { } node) continue;
+                if (matches[i] is not null || unmatched.Find(each => isMatch(section, each)) is not { } node) continue;
                 matches[i] = node;
-                free.Remove(node);
+                unmatched.Remove(node);
                 if (isGuess || !NodeName.Same(node.Name, section["name"] ?? node.Name))
                     _ledger.Add(
                         section, "name", ImportImpact.Setup,
@@ -124,13 +126,14 @@ internal sealed class NodeImport
 
     private void AddListed(CorosyncSection section, NodeDefinition? node, CorosyncSection? quorum)
     {
-        var given = section.Consume("name");
+        var listedName = section.Consume("name");
         var address = section.Consume("ring0_addr") ?? "";
-        var name = node?.Name ?? given ?? address;
-        if (uint.TryParse(section.Consume("nodeid") ?? node?.Id, out var id)) CorosyncIds[PlainName.Of(name)] = id;
+        var name = node?.Name ?? listedName ?? address;
+        if (uint.TryParse(section.Consume("nodeid") ?? node?.Id, out var id))
+            CorosyncIds[NameSanitizer.Sanitize(name)] = id;
         if (!AddressText.IsHost(address))
         {
-            address = Placeholder;
+            address = PlaceholderAddress;
             _ledger.Add(
                 section, "ring0_addr", ImportImpact.Setup, $"the IP address of {name} is not known: replace {address}");
         }
@@ -138,22 +141,23 @@ internal sealed class NodeImport
         var votes = section.ConsumeNumber("quorum_votes") ?? quorum?.ConsumeNumber("votes") ?? 1;
         Add(node, new NodeConfiguration(name, votes, address)
         {
-            FurtherAddresses = [.. Enumerable.Range(1, Rings - 1).Select(i => section.Consume($"ring{i}_addr") ?? "")],
+            FurtherAddresses =
+                [.. Enumerable.Range(1, RingCount - 1).Select(i => section.Consume($"ring{i}_addr") ?? "")],
         });
     }
 
-    private void AddUnlisted(NodeDefinition node, bool hasList, bool hasFile)
+    private void AddUnlisted(NodeDefinition node, bool hasNodeList, bool hasCorosyncFile)
     {
-        if (hasList)
+        if (hasNodeList)
             _ledger.Add(
                 node, ImportImpact.Quorum,
-                $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {Placeholder}");
+                $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {PlaceholderAddress}");
         else
             _ledger.Add(
                 node, ImportImpact.Setup,
-                $"the address of {node.Name} is not known: replace {Placeholder}"
-                + (hasFile ? "" : ", or give corosync.conf too"));
-        Add(node, new NodeConfiguration(node.Name, Votes: 1, Placeholder));
+                $"the address of {node.Name} is not known: replace {PlaceholderAddress}"
+                + (hasCorosyncFile ? "" : ", or give corosync.conf too"));
+        Add(node, new NodeConfiguration(node.Name, Votes: 1, PlaceholderAddress));
     }
 
     private void AddRemote(ResourceDefinition connection, NodeDefinition? node)
@@ -162,13 +166,13 @@ internal sealed class NodeImport
         var parameters = new Attributes(_ledger, connection.Parameters);
         var address = parameters.Consume("server|addr") ?? name;
         foreach (var key in (string[])["port", "reconnect_interval"])
-            parameters.Remark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
+            parameters.AddRemark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
         foreach (var each in connection.Operations)
             _ledger.Omit(
                 each, ImportImpact.Operation, $"the operations of {name} are left out: heartbeats watch a remote node");
         if (!AddressText.IsHost(address))
         {
-            address = Placeholder;
+            address = PlaceholderAddress;
             _ledger.Add(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
         }
 
@@ -178,11 +182,12 @@ internal sealed class NodeImport
     private void Add(NodeDefinition? source, NodeConfiguration node)
     {
         CheckCount(_nodes.Count + 1);
-        var name = PlainName.Of(node.Name);
+        var name = NameSanitizer.Sanitize(node.Name);
         var attributes = new Attributes(_ledger, source?.Attributes ?? []);
         if (name != node.Name)
             _ledger.Add(
-                source, ImportImpact.Setup, $"{node.Name} is called {name} here: {PlainName.WhyChanged(node.Name)}");
+                source, ImportImpact.Setup,
+                $"{node.Name} is called {name} here: {NameSanitizer.ExplainChange(node.Name)}");
         // Only a plan uses the score of a node.
         _ledger.ElementOf(source)?.IgnoreAttributes("score");
         _pacemakerNames.Add(node.Name);
@@ -190,9 +195,9 @@ internal sealed class NodeImport
         {
             Name = name,
             Port = NodeConfiguration.DefaultPort,
-            Utilization = new Attributes(_ledger, source?.Utilization ?? []).ConsumeAmounts(),
+            Utilization = new Attributes(_ledger, source?.Utilization ?? []).ConsumeUtilization(),
             Attributes = attributes.ConsumeAll(
-                attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
+                attributes.Names.Where(attributeName => NodeAttributesText.Check(name, attributeName) is null)),
         });
     }
 }

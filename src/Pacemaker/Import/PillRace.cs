@@ -12,74 +12,75 @@ namespace Ocf.Pacemaker;
 internal static class PillRace
 {
     /// <summary>Returns the cluster with delays that let one node win the race, and reports each change.</summary>
-    public static ClusterConfiguration Decide(ClusterConfiguration cluster, Attributes options, ImportLedger ledger)
+    public static ClusterConfiguration AdjustDelays(
+        ClusterConfiguration cluster, Attributes options, ImportLedger ledger)
     {
-        if (!cluster.Quorum.TwoNode || RacersOf(cluster) is not [var fast, var slow]) return cluster;
-        var lead = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
+        if (!cluster.Quorum.TwoNode || GetRacers(cluster) is not [var fast, var slow]) return cluster;
+        var headStart = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
         var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             && cluster.Groups.Any(group => group.Priority != 0);
         // Without any delay that favours a node, the cluster is unsafe under Pacemaker too, and is only reported.
-        var haveSameFixedDelay = fast.Earliest == slow.Latest && fast.Earliest == fast.Latest;
+        var haveSameFixedDelay = fast.MinDelay == slow.MaxDelay && fast.MinDelay == fast.MaxDelay;
         if (haveSameFixedDelay && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
         {
-            ledger.Inherit(
+            ledger.AddInherited(
                 slow.Pill.Id, ImportImpact.Fencing,
                 $"with {slow.Pill.Id} a cut link can reset both nodes, in Pacemaker too: give one a 'delay' of "
-                + TimeText.Write(lead));
+                + TimeText.Write(headStart));
             return cluster;
         }
 
         // If the head start is too short, drop the random delays and give the slow node a longer fixed one.
-        if (slow.Earliest - fast.Latest < fast.Pill.Timeout / 4)
+        if (slow.MinDelay - fast.MaxDelay < fast.Pill.Timeout / 4)
         {
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
             var delays = slow.Pill.Delays.ToArray();
-            delays[slow.Node.Index] = RacersOf(cluster)[0].Latest + lead;
+            delays[slow.Node.Index] = GetRacers(cluster)[0].MaxDelay + headStart;
             cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
             ledger.Add(
                 slow.Pill.Id, ImportImpact.Fencing,
-                $"the delay of {slow.Pill.Id}, up to {TimeText.Write(slow.Latest)}, "
+                $"the delay of {slow.Pill.Id}, up to {TimeText.Write(slow.MaxDelay)}, "
                 + $"became a fixed {TimeText.Write(delays[slow.Node.Index])} for "
                 + $"{cluster.NameOf(slow.Node)}, so that {cluster.NameOf(fast.Node)} survives a cut link"
                 + $"{(hasPriority ? " at equal priorities" : "")}: a random or shorter one can reset both nodes here");
         }
 
-        return hasPriority ? WithPriority(cluster, options) : cluster;
+        return hasPriority ? WithSufficientPriorityDelay(cluster, options) : cluster;
     }
 
     /// <summary>
     /// Raises <c>priority-fencing-delay</c> if needed. The delays add up, and the node with the higher priority must
     /// win even if it has the fixed delay.
     /// </summary>
-    private static ClusterConfiguration WithPriority(ClusterConfiguration cluster, Attributes options)
+    private static ClusterConfiguration WithSufficientPriorityDelay(ClusterConfiguration cluster, Attributes options)
     {
-        var racers = RacersOf(cluster);
+        var racers = GetRacers(cluster);
         var fast = racers[0];
         var slow = racers[1];
-        var least = slow.Latest - fast.Earliest + slow.Pill.Timeout / 4;
-        if (cluster.Properties.PriorityFencingDelay >= least) return cluster;
-        least = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
-        options.Remark(
+        var requiredDelay = slow.MaxDelay - fast.MinDelay + slow.Pill.Timeout / 4;
+        if (cluster.Properties.PriorityFencingDelay >= requiredDelay) return cluster;
+        requiredDelay = TimeSpan.FromSeconds(Math.Ceiling(requiredDelay.TotalSeconds));
+        options.AddRemark(
             "priority-fencing-delay", ImportImpact.Fencing,
-            $"became {TimeText.Write(least)}, so that the more important node survives a cut link");
-        return cluster with { Properties = cluster.Properties with { PriorityFencingDelay = least } };
+            $"became {TimeText.Write(requiredDelay)}, so that the more important node survives a cut link");
+        return cluster with { Properties = cluster.Properties with { PriorityFencingDelay = requiredDelay } };
     }
 
     /// <summary>
     /// Returns the nodes that can write a poison pill for the other node, the one with the shorter fixed delay first.
     /// </summary>
-    private static List<Racer> RacersOf(ClusterConfiguration cluster) =>
+    private static List<Racer> GetRacers(ClusterConfiguration cluster) =>
     [
         .. from node in cluster.MemberNodes.Select(each => each)
            let levels = cluster.LevelsOf((cluster.MemberNodes - node).Lowest).ToList()
            from pill in levels.SelectMany(level => level.Devices).Where(each => each.IsPoisonPill).Take(1)
-           let tried = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
-           let earliest = tried.Max(level => level.DelayOf(node, draw: 0))
-           let random = tried.SelectMany(level => level.Devices).Max(each => each.DelayMax)
+           let levelsUpToPill = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
+           let earliest = levelsUpToPill.Max(level => level.DelayOf(node, draw: 0))
+           let maxRandomDelay = levelsUpToPill.SelectMany(level => level.Devices).Max(each => each.DelayMax)
            orderby earliest
-           select new Racer(node, pill, earliest, random > earliest ? random : earliest),
+           select new Racer(node, pill, earliest, maxRandomDelay > earliest ? maxRandomDelay : earliest),
     ];
 
     /// <summary>A node, the poison pill that it writes for its peer, and its shortest and longest delay.</summary>
-    private sealed record Racer(NodeId Node, FencingDevice Pill, TimeSpan Earliest, TimeSpan Latest);
+    private sealed record Racer(NodeId Node, FencingDevice Pill, TimeSpan MinDelay, TimeSpan MaxDelay);
 }

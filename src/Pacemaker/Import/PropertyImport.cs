@@ -7,42 +7,46 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class PropertyImport
 {
-    private const string Policy = "no-quorum-policy";
+    private const string NoQuorumPolicyName = "no-quorum-policy";
     private const int MaxLimit = 1000;
 
-    public static ClusterProperties Of(Attributes options, Attributes defaults)
+    public static ClusterProperties Translate(Attributes options, Attributes resourceDefaults)
     {
-        var defaultValue = ClusterProperties.Default;
-        var health = options.Consume("node-health-strategy", Health) ?? defaultValue.NodeHealthStrategy;
+        var ocfDefaults = ClusterProperties.Default;
+        var health = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
         return new ClusterProperties(
-            options.Flag("fencing-enabled|stonith-enabled", defaultValue.FencingEnabled),
-            options.Consume(Policy, text => CibValue.Choice<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
-                ?? defaultValue.NoQuorumPolicy,
-            options.Consume("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? defaultValue.FencingTimeout,
-            options.Flag("startup-fencing", defaultValue.StartupFencing),
-            options.Consume("dc-deadtime", CibValue.Timeout) ?? defaultValue.DcDeadtime,
-            defaults.Consume("resource-stickiness", CibValue.Score)
-                ?? options.Score("default-resource-stickiness", otherwise: 0))
+            options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled),
+            options.Consume(
+                NoQuorumPolicyName, text => CibValue.ParseEnum<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
+                ?? ocfDefaults.NoQuorumPolicy,
+            options.Consume("fencing-timeout|stonith-timeout", CibValue.ParseTimeout) ?? ocfDefaults.FencingTimeout,
+            options.ConsumeBoolean("startup-fencing", ocfDefaults.StartupFencing),
+            options.Consume("dc-deadtime", CibValue.ParseTimeout) ?? ocfDefaults.DcDeadtime,
+            resourceDefaults.Consume("resource-stickiness", CibValue.ParseScore)
+                ?? options.ConsumeScore("default-resource-stickiness", defaultValue: 0))
         {
-            PlacementStrategy = options.Consume("placement-strategy", CibValue.Choice<PlacementStrategy>) ?? default,
+            PlacementStrategy = options.Consume("placement-strategy", CibValue.ParseEnum<PlacementStrategy>) ?? default,
             NodeHealthStrategy = health,
             HealthScores = HealthScores.Read(
-                (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),
-            StartFailureIsFatal = options.Flag("start-failure-is-fatal", defaultValue.StartFailureIsFatal),
-            MaintenanceMode = options.Flag("maintenance-mode", defaultValue.MaintenanceMode),
-            StopAllResources = options.Flag("stop-all-resources", otherwise: false),
-            SymmetricCluster = options.Flag("symmetric-cluster", otherwise: true),
-            ShutdownLock = options.Flag("shutdown-lock", otherwise: false),
-            ShutdownLockLimit = options.Time("shutdown-lock-limit"),
-            PriorityFencingDelay = options.Time("priority-fencing-delay"),
-            BatchLimit = Limit("batch-limit"),
-            NodeActionLimit = Limit("node-action-limit") is > 0 and var most ? most : defaultValue.NodeActionLimit,
-            MigrationLimit = Limit("migration-limit"),
+                (name, fallback) => health.Counts(name) ? options.ConsumeScore(name, fallback) : fallback),
+            StartFailureIsFatal = options.ConsumeBoolean("start-failure-is-fatal", ocfDefaults.StartFailureIsFatal),
+            MaintenanceMode = options.ConsumeBoolean("maintenance-mode", ocfDefaults.MaintenanceMode),
+            StopAllResources = options.ConsumeBoolean("stop-all-resources", defaultValue: false),
+            SymmetricCluster = options.ConsumeBoolean("symmetric-cluster", defaultValue: true),
+            ShutdownLock = options.ConsumeBoolean("shutdown-lock", defaultValue: false),
+            ShutdownLockLimit = options.ConsumeDuration("shutdown-lock-limit"),
+            PriorityFencingDelay = options.ConsumeDuration("priority-fencing-delay"),
+            BatchLimit = ConsumeLimit("batch-limit"),
+            NodeActionLimit = ConsumeLimit("node-action-limit") is > 0 and var actionLimit
+                ? actionLimit
+                : ocfDefaults.NodeActionLimit,
+            MigrationLimit = ConsumeLimit("migration-limit"),
         };
 
         // Pacemaker writes -1 for no limit, which becomes zero here.
-        int Limit(string name) =>
-            Math.Max(0, options.Number(name, otherwise: 0, least: -1, MaxLimit, ImportImpact.Operation));
+        int ConsumeLimit(string name) =>
+            Math.Max(
+                0, options.ConsumeClampedInteger(name, defaultValue: 0, min: -1, MaxLimit, ImportImpact.Operation));
     }
 
     /// <summary>Replaces a <c>no-quorum-policy</c> that the rest of the cluster rules out.</summary>
@@ -59,10 +63,10 @@ internal static class PropertyImport
             _ => null,
         };
         if (obstacle is null) return cluster;
-        options.Remark(Policy, ImportImpact.Quorum, $"became 'stop': {obstacle}");
+        options.AddRemark(NoQuorumPolicyName, ImportImpact.Quorum, $"became 'stop': {obstacle}");
         return cluster with { Properties = properties with { NoQuorumPolicy = NoQuorumPolicy.Stop } };
     }
 
-    private static NodeHealthStrategy? Health(string text) =>
-        CibValue.Choice<NodeHealthStrategy>(text.Replace("-", "", StringComparison.Ordinal));
+    private static NodeHealthStrategy? ParseHealthStrategy(string text) =>
+        CibValue.ParseEnum<NodeHealthStrategy>(text.Replace("-", "", StringComparison.Ordinal));
 }

@@ -12,56 +12,58 @@ namespace Ocf.Pacemaker;
 internal sealed partial class QuorumImport(
     CorosyncFile file, IReadOnlyList<NodeConfiguration> members, ImportLedger ledger)
 {
-    private readonly CorosyncSection _quorum = SectionOf(file, "quorum");
-    private readonly CorosyncSection _device = SectionOf(file, "device");
-    private readonly CorosyncSection _net = SectionOf(file, "net");
-    private readonly CorosyncSection _heuristics = SectionOf(file, "heuristics");
+    private readonly CorosyncSection _quorum = GetSectionOrEmpty(file, "quorum");
+    private readonly CorosyncSection _device = GetSectionOrEmpty(file, "device");
+    private readonly CorosyncSection _net = GetSectionOrEmpty(file, "net");
+    private readonly CorosyncSection _heuristics = GetSectionOrEmpty(file, "heuristics");
 
     private readonly (long? Id, string Name)[] _nodes =
-        [.. file.Nodes.Zip(members, (section, node) => (NumberIn(section["nodeid"]), node.Name))];
+        [.. file.Nodes.Zip(members, (section, node) => (ParseNumber(section["nodeid"]), node.Name))];
 
-    private int Votes => members.Sum(node => node.Votes);
+    private int TotalVotes => members.Sum(node => node.Votes);
 
-    public QuorumOptions Make()
+    public QuorumOptions Translate()
     {
-        var tieBreaker = AutoTieBreaker();
-        var lastMan = LastManStanding();
-        var device = Device(isDisabled: tieBreaker is not null || lastMan is not null);
-        var twoNode = Flag("two_node");
+        var tieBreaker = ImportAutoTieBreaker();
+        var lastManStanding = ImportLastManStanding();
+        var device = ImportDevice(isDisabled: tieBreaker is not null || lastManStanding is not null);
+        var twoNode = ConsumeFlag("two_node");
         if (twoNode && (members.Count != 2 || tieBreaker is not null || device is not null))
         {
             Omit(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
             twoNode = false;
         }
 
-        if (twoNode && lastMan is not null) Omit(_quorum, "last_man_standing", "two_node lets one node continue");
-        Expect(_quorum, "expected_votes", $"Ocf expects the {Votes} votes of the nodes", $"{Votes}");
-        Expect(_quorum, "allow_downscale", "remove a node from the file, or use last-man-standing", "0");
-        Expect(_quorum, "expected_votes_tracking", "Ocf always stores the votes", "0", "1");
-        Expect(_quorum, "provider", "Ocf always counts votes", "corosync_votequorum");
+        if (twoNode && lastManStanding is not null)
+            Omit(_quorum, "last_man_standing", "two_node lets one node continue");
+        OmitUnlessSupported(
+            _quorum, "expected_votes", $"Ocf expects the {TotalVotes} votes of the nodes", $"{TotalVotes}");
+        OmitUnlessSupported(_quorum, "allow_downscale", "remove a node from the file, or use last-man-standing", "0");
+        OmitUnlessSupported(_quorum, "expected_votes_tracking", "Ocf always stores the votes", "0", "1");
+        OmitUnlessSupported(_quorum, "provider", "Ocf always counts votes", "corosync_votequorum");
         // In Corosync, two_node turns wait_for_all on unless that is set explicitly.
-        var waitForAll = _quorum["wait_for_all"] is null ? twoNode : Flag("wait_for_all");
+        var waitForAll = _quorum["wait_for_all"] is null ? twoNode : ConsumeFlag("wait_for_all");
         return QuorumOptions.Exactly(twoNode, waitForAll) with
         {
             AutoTieBreaker = tieBreaker,
-            LastManStanding = twoNode ? null : lastMan,
+            LastManStanding = twoNode ? null : lastManStanding,
             Device = device,
         };
     }
 
-    private static CorosyncSection SectionOf(CorosyncFile file, string name) =>
-        file.Section(name) ?? new(file.Name, name, Line: 0);
+    private static CorosyncSection GetSectionOrEmpty(CorosyncFile file, string name) =>
+        file.FindSection(name) ?? new(file.Name, name, Line: 0);
 
-    private static long? NumberIn(string? text) =>
+    private static long? ParseNumber(string? text) =>
         uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>
     /// Requotes a heuristics command for a shell. Corosync interprets only backslashes and double quotes, whereas Ocf
     /// passes the line to a shell.
     /// </summary>
-    public static string ForShell(string line)
+    public static string RequoteForShell(string line)
     {
-        var words = CommandWord().Matches(line)
+        var words = CommandWordPattern().Matches(line)
             .Select(word => string.Concat(word.Groups["c"].Captures.Select(each => each.Value)));
         return string.Join(' ', words.Select(QuoteIfNeeded));
     }
@@ -72,23 +74,24 @@ internal sealed partial class QuorumImport(
         return isSafe ? word : $"'{word.Replace("'", @"'\''")}'";
     }
 
-    private AutoTieBreakerOptions? AutoTieBreaker()
+    private AutoTieBreakerOptions? ImportAutoTieBreaker()
     {
         const string Key = "auto_tie_breaker_node";
-        if (Flag("auto_tie_breaker")) return new AutoTieBreakerOptions(Preference(_quorum, Key));
+        if (ConsumeFlag("auto_tie_breaker")) return new AutoTieBreakerOptions(ImportPreferredNodes(_quorum, Key));
         Omit(_quorum, Key, "auto_tie_breaker is off");
         return null;
     }
 
-    private LastManStandingOptions? LastManStanding()
+    private LastManStandingOptions? ImportLastManStanding()
     {
         const string Key = "last_man_standing_window";
-        if (Flag("last_man_standing")) return new(Time(_quorum, Key, LastManStandingOptions.Default.Window));
+        if (ConsumeFlag("last_man_standing"))
+            return new(ConsumeMilliseconds(_quorum, Key, LastManStandingOptions.Default.Window));
         Omit(_quorum, Key, "last_man_standing is off");
         return null;
     }
 
-    private QuorumDeviceOptions? Device(bool isDisabled)
+    private QuorumDeviceOptions? ImportDevice(bool isDisabled)
     {
         if (isDisabled || _device.Consume("model") != "net" || _net.Consume("host") is not { } host)
         {
@@ -100,42 +103,44 @@ internal sealed partial class QuorumImport(
             return null;
         }
 
-        Remark(_net, "host", $"Ocf cannot use corosync-qnetd: run 'ocf arbiter run' on {host}, let it admit this "
+        AddRemark(_net, "host", $"Ocf cannot use corosync-qnetd: run 'ocf arbiter run' on {host}, let it admit this "
             + "cluster, and replace the zeros of 'fingerprint'");
         var isLms = _net["algorithm"] is "lms" or "2nodelms";
-        Expect(_net, "algorithm", "ffsplit takes its place", "ffsplit", "lms", "2nodelms");
-        Expect(_device, "votes", "the algorithm alone says what the arbiter decides", $"{(isLms ? Votes - 1 : 1)}");
-        Expect(_net, "tls", "the arbiter always uses TLS", "on", "required");
-        Expect(_net, "keep_active_partition_tie_breaker", "the arbiter always prefers that partition", "on");
+        OmitUnlessSupported(_net, "algorithm", "ffsplit takes its place", "ffsplit", "lms", "2nodelms");
+        OmitUnlessSupported(
+            _device, "votes", "the algorithm alone says what the arbiter decides", $"{(isLms ? TotalVotes - 1 : 1)}");
+        OmitUnlessSupported(_net, "tls", "the arbiter always uses TLS", "on", "required");
+        OmitUnlessSupported(
+            _net, "keep_active_partition_tie_breaker", "the arbiter always prefers that partition", "on");
         Omit(_net, "port", $"it is that of corosync-qnetd; the arbiter listens on {ArbiterAddress.DefaultPort}");
         Omit(_net, "connect_timeout", "the device's 'timeout' covers connecting");
         foreach (var section in new[] { _device, _heuristics })
             Omit(section, "sync_timeout", "'timeout' applies to changes of membership too");
-        var timeout = Time(_device, "timeout", WitnessOptions.DefaultTimeout);
+        var timeout = ConsumeMilliseconds(_device, "timeout", WitnessOptions.DefaultTimeout);
         return new QuorumDeviceOptions(
             new ArbiterAddress(host, Fingerprint: new string('0', 64)),
             isLms ? DeviceAlgorithm.Lms : DeviceAlgorithm.FfSplit)
         {
-            TieBreaker = Preference(_net, "tie_breaker")[0],
+            TieBreaker = ImportPreferredNodes(_net, "tie_breaker")[0],
             Timeout = timeout,
-            Heuristics = Heuristics(timeout),
+            Heuristics = ImportHeuristics(timeout),
         };
     }
 
-    private HeuristicsOptions Heuristics(TimeSpan deviceTimeout)
+    private HeuristicsOptions ImportHeuristics(TimeSpan deviceTimeout)
     {
         var commands = new List<KeyValuePair<string, string>>();
         foreach (var key in _heuristics.Values.Keys.Where(key => key.StartsWith("exec_", StringComparison.Ordinal)))
             commands.Add(new(
-                PlainName.Of(key["exec_".Length..].ToLowerInvariant()),
-                ForShell(_heuristics.Consume(key) ?? "")));
+                NameSanitizer.Sanitize(key["exec_".Length..].ToLowerInvariant()),
+                RequoteForShell(_heuristics.Consume(key) ?? "")));
         if (commands.Count == 0)
         {
             foreach (var key in _heuristics.Values.Keys) Omit(_heuristics, key, "there is no command");
             return new HeuristicsOptions();
         }
 
-        Expect(_heuristics, "mode", "it is on, sync or off", "on", "sync", "off");
+        OmitUnlessSupported(_heuristics, "mode", "it is on, sync or off", "on", "sync", "off");
         return new HeuristicsOptions
         {
             Mode = _heuristics["mode"] switch
@@ -144,8 +149,8 @@ internal sealed partial class QuorumImport(
                 "sync" => HeuristicsMode.Sync,
                 _ => HeuristicsMode.Off,
             },
-            Timeout = Time(_heuristics, "timeout", deviceTimeout / 2),
-            Interval = Time(_heuristics, "interval", deviceTimeout * 3),
+            Timeout = ConsumeMilliseconds(_heuristics, "timeout", deviceTimeout / 2),
+            Interval = ConsumeMilliseconds(_heuristics, "interval", deviceTimeout * 3),
             Commands = commands,
         };
     }
@@ -154,7 +159,7 @@ internal sealed partial class QuorumImport(
     /// Translates the preferred nodes of a tie-breaker. Ocf numbers nodes in list order, so 'lowest' or 'highest'
     /// becomes a list of names if the Corosync ids are in another order.
     /// </summary>
-    private string[] Preference(CorosyncSection section, string key)
+    private string[] ImportPreferredNodes(CorosyncSection section, string key)
     {
         var text = section.Consume(key) ?? WitnessOptions.Lowest;
         if (text is WitnessOptions.Lowest or WitnessOptions.Highest)
@@ -168,42 +173,44 @@ internal sealed partial class QuorumImport(
         var names = new List<string>();
         foreach (var id in text.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct())
             if (Array.Find(_nodes, node => $"{node.Id}" == id).Name is { } name) names.Add(name);
-            else Remark(section, key, $"'{id}' in {key} is left out: no node has that nodeid");
+            else AddRemark(section, key, $"'{id}' in {key} is left out: no node has that nodeid");
         return [.. names.DefaultIfEmpty(WitnessOptions.Lowest)];
     }
 
-    private bool Flag(string key)
+    private bool ConsumeFlag(string key)
     {
-        Expect(_quorum, key, "it is 0 or 1", "0", "1");
+        OmitUnlessSupported(_quorum, key, "it is 0 or 1", "0", "1");
         return _quorum[key] == "1";
     }
 
-    private TimeSpan Time(CorosyncSection section, string key, TimeSpan otherwise)
+    private TimeSpan ConsumeMilliseconds(CorosyncSection section, string key, TimeSpan defaultValue)
     {
-        if (NumberIn(section.Consume(key)) is { } number) return TimeSpan.FromMilliseconds(number);
+        if (ParseNumber(section.Consume(key)) is { } number) return TimeSpan.FromMilliseconds(number);
         Omit(section, key, "it is no number of milliseconds");
-        return otherwise;
+        return defaultValue;
     }
 
     /// <summary>Consumes a key, and reports it as left out unless it has one of the supported values.</summary>
-    private void Expect(CorosyncSection section, string key, string why, params string[] obeyed)
+    private void OmitUnlessSupported(
+        CorosyncSection section, string key, string reason, params string[] supportedValues)
     {
-        if (section.Consume(key) is { } value && !obeyed.Contains(value)) Omit(section, key, why);
+        if (section.Consume(key) is { } value && !supportedValues.Contains(value)) Omit(section, key, reason);
     }
 
     /// <summary>Consumes a key, and reports it as left out if it is set.</summary>
-    private void Omit(CorosyncSection section, string key, string why)
+    private void Omit(CorosyncSection section, string key, string reason)
     {
-        if (section.Consume(key) is not null) Remark(section, key, $"{key} of '{section.Name}' is left out: {why}");
+        if (section.Consume(key) is not null)
+            AddRemark(section, key, $"{key} of '{section.Name}' is left out: {reason}");
     }
 
-    private void Remark(CorosyncSection section, string key, string what) =>
-        ledger.Add(section, key, ImportImpact.Quorum, what);
+    private void AddRemark(CorosyncSection section, string key, string message) =>
+        ledger.Add(section, key, ImportImpact.Quorum, message);
 
     /// <summary>
     /// Matches one word of a command as Corosync splits it. The group <c>c</c> captures the word's characters, without
     /// quotes and escaping backslashes.
     /// </summary>
     [GeneratedRegex("""(?:\\(?<c>.)|"(?>\\(?<c>["\\])|(?<c>[^"]))*"|(?<c>\S))+""")]
-    private static partial Regex CommandWord();
+    private static partial Regex CommandWordPattern();
 }

@@ -13,20 +13,21 @@ public sealed record RecordedAction(string Resource, string Action, TimeSpan Too
     /// Reads the recorded actions of a CIB. Probes are skipped, because a probe that finds nothing is faster than a
     /// monitor.
     /// </summary>
-    internal static RecordedAction[] In(string cib, ClusterConfiguration cluster) =>
+    internal static RecordedAction[] ReadAll(string cib, ClusterConfiguration cluster) =>
     [
         .. from operation in XDocument.Parse(cib).Descendants("lrm_rsc_op")
-           let resource = PlainName.Of(Text(operation.Parent, "id").Split(':')[0])
-           let action = Text(operation, "operation")
-           let took = uint.TryParse(Text(operation, "exec-time"), CultureInfo.InvariantCulture, out var ms) ? ms : 0
-           where took > 0 && cluster.FindResource(resource) >= 0 && IsSuccessful(operation)
-           where action != "monitor" || Text(operation, "interval") != "0"
-           select new RecordedAction(resource, action, TimeSpan.FromMilliseconds(took)),
+           let resource = NameSanitizer.Sanitize(GetAttribute(operation.Parent, "id").Split(':')[0])
+           let action = GetAttribute(operation, "operation")
+           let durationMs =
+               uint.TryParse(GetAttribute(operation, "exec-time"), CultureInfo.InvariantCulture, out var ms) ? ms : 0
+           where durationMs > 0 && cluster.FindResource(resource) >= 0 && IsSuccessful(operation)
+           where action != "monitor" || GetAttribute(operation, "interval") != "0"
+           select new RecordedAction(resource, action, TimeSpan.FromMilliseconds(durationMs)),
     ];
 
     /// <summary>Whether the action completed with exit code 0 (success) or 8 (running in the promoted role).</summary>
     private static bool IsSuccessful(XElement operation) =>
-        Text(operation, "op-status") == "0" && Text(operation, "rc-code") is "0" or "8";
+        GetAttribute(operation, "op-status") == "0" && GetAttribute(operation, "rc-code") is "0" or "8";
 
-    private static string Text(XElement? element, string name) => element?.Attribute(name)?.Value ?? "";
+    private static string GetAttribute(XElement? element, string name) => element?.Attribute(name)?.Value ?? "";
 }

@@ -13,17 +13,17 @@ internal sealed class ResourceImport(
     SchedulerInput input, NodeImport nodes, ClusterProperties properties, OperationImport operations,
     ImportLedger ledger)
 {
-    public const string PromotedMax = "promoted-max|master-max";
-    public const string NodeMax = "promoted-node-max|master-node-max";
+    public const string PromotedMaxOption = "promoted-max|master-max";
+    public const string PromotedNodeMaxOption = "promoted-node-max|master-node-max";
 
     private readonly List<ResourceGroup> _groups = [];
     private readonly Dictionary<string, ResourceGroup> _byName = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, UniqueClone> _uniques = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _claimed = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, UniqueClone> _uniqueClones = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _reservedNames = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _leastInstances = new(StringComparer.Ordinal);
-    private int _resources;
+    private readonly Dictionary<string, int> _minInstances = new(StringComparer.Ordinal);
+    private int _resourceCount;
 
     public IReadOnlyList<ResourceGroup> Groups => _groups;
 
@@ -34,56 +34,56 @@ internal sealed class ResourceImport(
 
     /// <summary>Pairs of a CIB id and its name in Ocf. See <see cref="ImportedCluster.Names"/>.</summary>
     public IEnumerable<KeyValuePair<string, string>> Names =>
-        _names.Where(each => UniqueOf(each.Value) is null).Concat(_instanceNames);
+        _names.Where(each => FindUniqueClone(each.Value) is null).Concat(_instanceNames);
 
     /// <summary>Returns the globally unique clone or bundle with this Ocf name, or null.</summary>
-    public UniqueClone? UniqueOf(string name) => _uniques.GetValueOrDefault(name);
+    public UniqueClone? FindUniqueClone(string name) => _uniqueClones.GetValueOrDefault(name);
 
     /// <summary>Returns the group that has this Ocf name or a member with it, or null.</summary>
-    public ResourceGroup? GroupWith(string name) => _byName.GetValueOrDefault(name);
+    public ResourceGroup? FindGroup(string name) => _byName.GetValueOrDefault(name);
 
     /// <summary>
     /// Whether a resource ordered after this globally unique clone waits for all instances (<c>clone-min</c>).
     /// </summary>
-    public bool NeedsAll(UniqueClone clone) => _leastInstances.GetValueOrDefault(clone.Id, 1) >= clone.Max;
+    public bool RequiresAllInstances(UniqueClone clone) => _minInstances.GetValueOrDefault(clone.Id, 1) >= clone.Max;
 
     public void Add(ResourceDefinition definition)
     {
         if (definition.Container is { } container) AddBundle(definition, container);
         else if (definition is { Kind: ResourceKind.Clone, Children: [var inner, ..] }) AddClone(definition, inner);
-        else if (Group([definition], clone: null) is { } group) Add(group);
+        else if (TranslateGroup([definition], clone: null) is { } group) Add(group);
     }
 
     private void Add(ResourceGroup group)
     {
-        group = Movable(group);
+        group = DisableImpossibleMigration(group);
         _groups.Add(group);
-        if (group.Instance?.Owner is { } clone) _uniques.TryAdd(clone.Id, clone);
+        if (group.Instance?.Owner is { } clone) _uniqueClones.TryAdd(clone.Id, clone);
         foreach (var name in group.Members.Select(each => each.Id).Append(group.Id)) _byName.TryAdd(name, group);
-        _resources += group.Members.Count;
+        _resourceCount += group.Members.Count;
     }
 
     private void AddBundle(ResourceDefinition bundle, ContainerDefinition container)
     {
-        var inner = UniqueImport.GroupOf(bundle, container);
+        var inner = UniqueImport.ToContainerGroup(bundle, container);
         UniqueImport.ReportLosses(bundle, container, ledger);
         // Only an anonymous clone lets a resource be colocated with any of its instances, as HAProxy's addresses are.
-        var isClone = UniqueImport.AreAlike(container) && container.Replicas <= nodes.All.Count
+        var isClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
         CloneOptions? cloneOptions = isClone
             ? new CloneOptions(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
             : null;
-        if (Group([inner], cloneOptions) is not { } group) return;
+        if (TranslateGroup([inner], cloneOptions) is not { } group) return;
         if (isClone) Add(group);
-        else AddInstances(UniqueImport.Bundle(group, bundle.Id, container, ledger), inner);
+        else AddInstances(UniqueImport.CreateBundle(group, bundle.Id, container, ledger), inner);
     }
 
     private void AddUnique(UniqueClone unique, ResourceDefinition inner, Attributes meta)
     {
-        var least = Math.Max(1, meta.Score("clone-min", otherwise: 0));
-        _leastInstances[unique.Id] = least;
-        if (least > 1 && least < unique.Max)
-            meta.Remark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
+        var minInstances = Math.Max(1, meta.ConsumeScore("clone-min", defaultValue: 0));
+        _minInstances[unique.Id] = minInstances;
+        if (minInstances > 1 && minInstances < unique.Max)
+            meta.AddRemark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
         AddInstances(unique, inner);
     }
 
@@ -98,11 +98,11 @@ internal sealed class ResourceImport(
             // Pacemaker calls a bundle's replica ID-N, and a clone's instance ID:N.
             for (var number = 0; number < clone.Max; number++)
                 _instanceNames[$"{part.Id}{(clone.IsBundle ? '-' : ':')}{number}"] =
-                    $"{PlainName.Of(part.Id)}-{number}";
+                    $"{NameSanitizer.Sanitize(part.Id)}-{number}";
         }
     }
 
-    private ResourceGroup Movable(ResourceGroup group) =>
+    private ResourceGroup DisableImpossibleMigration(ResourceGroup group) =>
         group.MigrationObstacle is null ? group : WithoutMigration(group, group);
 
     /// <summary>
@@ -121,16 +121,18 @@ internal sealed class ResourceImport(
         foreach (var other in clone.Children.Skip(1))
             ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
         var meta = MetaOf([clone]);
-        var isPromotable = meta.Flag("promotable", otherwise: false);
-        var isUnique = meta.Flag("globally-unique", otherwise: false);
-        var cloneOptions = isUnique ? null : Anonymous(meta, isPromotable);
-        if (Group([inner, clone], cloneOptions, isPromotable) is not { } group) return;
+        var isPromotable = meta.ConsumeBoolean("promotable", defaultValue: false);
+        var isUnique = meta.ConsumeBoolean("globally-unique", defaultValue: false);
+        var cloneOptions = isUnique ? null : ReadAnonymousCloneOptions(meta, isPromotable);
+        if (TranslateGroup([inner, clone], cloneOptions, isPromotable) is not { } group) return;
         // Ocf's limits are at least one, so a limit of zero becomes a stopped or unpromoted clone.
-        if (meta.Score("clone-max", otherwise: 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
+        if (meta.ConsumeScore("clone-max", defaultValue: 1) == 0)
+            group = group with { Started = false, StaysUnpromoted = false };
         if (isPromotable && group.Started
-            && (meta.Score(PromotedMax, otherwise: 1) == 0 || meta.Score(NodeMax, otherwise: 1) == 0))
+            && (meta.ConsumeScore(PromotedMaxOption, defaultValue: 1) == 0
+                || meta.ConsumeScore(PromotedNodeMaxOption, defaultValue: 1) == 0))
             group = group with { StaysUnpromoted = true };
-        if (isUnique) AddUnique(UniqueImport.Clone(group, meta, nodes.All.Count, isPromotable), inner, meta);
+        if (isUnique) AddUnique(UniqueImport.CreateClone(group, meta, nodes.All.Count, isPromotable), inner, meta);
         else Add(group);
     }
 
@@ -138,20 +140,23 @@ internal sealed class ResourceImport(
     /// Reads the options of an anonymous clone. Pacemaker also runs at most one instance per node, so clamping higher
     /// limits changes nothing.
     /// </summary>
-    private CloneOptions Anonymous(Attributes meta, bool isPromotable)
+    private CloneOptions ReadAnonymousCloneOptions(Attributes meta, bool isPromotable)
     {
-        var count = nodes.All.Count;
-        var max = Math.Max(1, meta.Number("clone-max", count, least: 0, count, ImportImpact.Cosmetic));
+        var nodeCount = nodes.All.Count;
+        var max =
+            Math.Max(1, meta.ConsumeClampedInteger("clone-max", nodeCount, min: 0, nodeCount, ImportImpact.Cosmetic));
         // The next two values are read only to report them if they are out of range.
-        meta.Number("clone-node-max", otherwise: 1, least: 1, most: 1);
-        if (isPromotable) meta.Number(NodeMax, otherwise: 1, least: 0, most: 1, ImportImpact.Cosmetic);
+        meta.ConsumeClampedInteger("clone-node-max", defaultValue: 1, min: 1, max: 1);
+        if (isPromotable)
+            meta.ConsumeClampedInteger(PromotedNodeMaxOption, defaultValue: 1, min: 0, max: 1, ImportImpact.Cosmetic);
         return meta.Consume(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
         {
             Max = max,
             PromotedMax = isPromotable
-                ? Math.Max(1, meta.Number(PromotedMax, otherwise: 1, least: 0, count, ImportImpact.Cosmetic))
+                ? Math.Max(1, meta.ConsumeClampedInteger(
+                    PromotedMaxOption, defaultValue: 1, min: 0, nodeCount, ImportImpact.Cosmetic))
                 : 0,
-            Min = meta.Number("clone-min", otherwise: 0, least: 0, max),
+            Min = meta.ConsumeClampedInteger("clone-min", defaultValue: 0, min: 0, max),
         };
     }
 
@@ -160,42 +165,48 @@ internal sealed class ResourceImport(
     /// A resource, followed by the group and clone that contain it. The other methods use the same form.
     /// </param>
     private Attributes MetaOf(ResourceDefinition[] path) => new(
-        ledger, new RuleContext(0) { Resource = path[0] }, path.Select(it => it.Meta).Append(input.ResourceDefaults));
+        ledger, new RuleContext(0) { Resource = path[0] },
+        path.Select(each => each.Meta).Append(input.ResourceDefaults));
 
     /// <summary>Translates a primitive or group into a resource group.</summary>
     /// <returns>Null if it is left out.</returns>
-    private ResourceGroup? Group(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
+    private ResourceGroup? TranslateGroup(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
     {
         var definition = path[0];
-        var outer = path[^1].Id;
-        var isAlone = definition.Kind == ResourceKind.Primitive;
-        var parts = isAlone ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
-        var other = parts.Find(part => part[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
-        if (other is not null || parts.Count == 0)
+        var outermostId = path[^1].Id;
+        var isPrimitive = definition.Kind == ResourceKind.Primitive;
+        var memberPaths =
+            isPrimitive ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
+        var unsupportedClass = memberPaths.Find(
+            memberPath => memberPath[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
+        if (unsupportedClass is not null || memberPaths.Count == 0)
         {
-            ledger.Omit(outer, ImportImpact.Placement, $"{outer} is left out: "
-                + (other is null ? "it is empty" : $"agents of the class '{other}' are not supported yet"));
+            ledger.Omit(outermostId, ImportImpact.Placement, $"{outermostId} is left out: "
+                + (unsupportedClass is null
+                    ? "it is empty"
+                    : $"agents of the class '{unsupportedClass}' are not supported yet"));
             return null;
         }
 
-        var id = Claim(definition.Id);
-        _names[outer] = id;
+        var id = ReserveName(definition.Id);
+        _names[outermostId] = id;
         _names[definition.Id] = id;
-        var members = parts.Select((part, i) => Member(part, clone, isPromotable) with
+        var members = memberPaths.Select((memberPath, i) => TranslateMember(memberPath, clone, isPromotable) with
         {
-            Index = _resources + i, Id = isAlone ? id : Claim(part[0].Id),
+            Index = _resourceCount + i, Id = isPrimitive ? id : ReserveName(memberPath[0].Id),
         }).ToList();
-        foreach (var (part, member) in parts.Zip(members)) _names[part[0].Id] = clone is null ? member.Id : id;
+        foreach (var (memberPath, member) in memberPaths.Zip(members))
+            _names[memberPath[0].Id] = clone is null ? member.Id : id;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
         var group = MetaOf(path).Consume(ResourceOptions.Group, defaults) with
         {
             Index = _groups.Count, Id = id, Members = members, Scores = new int[nodes.All.Count],
         };
-        if (!isAlone) group = GroupImport.Merge(group, parts.ConvertAll(MetaOf), properties);
+        if (!isPrimitive) group = GroupImport.Merge(group, memberPaths.ConvertAll(MetaOf), properties);
         return group with { StaysUnpromoted = group.StaysUnpromoted && isPromotable };
     }
 
-    private Resource Member(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable)
+    private Resource TranslateMember(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable)
     {
         var definition = path[0];
         var parameters = new Attributes(ledger, path.Select(each => each.Parameters));
@@ -210,7 +221,7 @@ internal sealed class ResourceImport(
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
             Parameters = parameters.ConsumeAll(parameters.Names),
-            Utilization = new Attributes(ledger, definition.Utilization).ConsumeAmounts(),
+            Utilization = new Attributes(ledger, definition.Utilization).ConsumeUtilization(),
             CloneOptions = clone,
         };
         if (MetaOf(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();
@@ -218,14 +229,15 @@ internal sealed class ResourceImport(
     }
 
     /// <summary>Reserves a unique name for a resource. In Ocf, nodes and resources share one namespace.</summary>
-    private string Claim(string id)
+    private string ReserveName(string id)
     {
-        var name = PlainName.Of(id);
-        for (var attempt = 1; nodes.Find(name) is not null || !_claimed.Add(name); attempt++)
-            name = PlainName.Of($"{id}-rsc{attempt}");
+        var name = NameSanitizer.Sanitize(id);
+        for (var attempt = 1; nodes.Find(name) is not null || !_reservedNames.Add(name); attempt++)
+            name = NameSanitizer.Sanitize($"{id}-rsc{attempt}");
         if (name != id)
             ledger.Add(
-                id, ImportImpact.Setup, $"{id} is called {name} here, also for its agent: {PlainName.WhyChanged(id)}");
+                id, ImportImpact.Setup,
+                $"{id} is called {name} here, also for its agent: {NameSanitizer.ExplainChange(id)}");
         return name;
     }
 }

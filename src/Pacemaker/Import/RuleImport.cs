@@ -7,19 +7,19 @@ namespace Ocf.Pacemaker;
 internal static class RuleImport
 {
     /// <summary>The built-in node attributes of Pacemaker that the rule reads, and Ocf does not have.</summary>
-    public static IEnumerable<string> UnknownIn(Rule rule) => NodeFacts.AttributesOf(rule)
+    public static IEnumerable<string> FindUnknownAttributes(Rule rule) => NodeFacts.AttributesOf(rule)
         .Where(name => name.StartsWith('#') && !Leftovers.Matches("#uname #kind #health*", name));
 
     /// <summary>Returns the rule with its node names replaced by their names in Ocf.</summary>
-    public static Rule Renamed(Rule rule, NodeImport nodes) => rule with
+    public static Rule WithOcfNodeNames(Rule rule, NodeImport nodes) => rule with
     {
         Conditions =
         [
             .. rule.Conditions.Select(condition => condition switch
             {
-                NestedCondition nested => new NestedCondition(Renamed(nested.Rule, nodes)),
-                AttributeCondition { Attribute: "#uname" } asked when nodes.Find(asked.Value) is { } node =>
-                    asked with { Value = nodes.NameOf(node) },
+                NestedCondition nested => new NestedCondition(WithOcfNodeNames(nested.Rule, nodes)),
+                AttributeCondition { Attribute: "#uname" } comparison when nodes.Find(comparison.Value) is { } node =>
+                    comparison with { Value = nodes.NameOf(node) },
                 _ => condition,
             }),
         ],
@@ -29,29 +29,29 @@ internal static class RuleImport
     /// Returns a rule that bans the nodes on which none of the rules holds. Returns null if a condition cannot be
     /// negated.
     /// </summary>
-    public static Rule? NoneOf(IEnumerable<Rule> rules)
+    public static Rule? BanWhereNoneHolds(IEnumerable<Rule> rules)
     {
         var anyHolds = new Rule(
             Id: "", Any: true, Score.MinusInfinity, ScoreAttribute: null, Role.Unknown, [.. rules.Select(AsCondition)]);
-        return Not(anyHolds);
+        return Negate(anyHolds);
     }
 
     private static Condition AsCondition(Rule rule) => rule.Conditions is [var only] ? only : new NestedCondition(rule);
 
     /// <summary>Negates a rule by De Morgan's laws. Returns null if one of its conditions cannot be negated.</summary>
-    private static Rule? Not(Rule rule)
+    private static Rule? Negate(Rule rule)
     {
-        var negated = rule.Conditions.Select(Not).OfType<Condition>().ToList();
+        var negated = rule.Conditions.Select(Negate).OfType<Condition>().ToList();
         return negated.Count == rule.Conditions.Count ? rule with { Any = !rule.Any, Conditions = negated } : null;
     }
 
-    private static Condition? Not(Condition condition) => condition switch
+    private static Condition? Negate(Condition condition) => condition switch
     {
-        NestedCondition nested when Not(nested.Rule) is { } rule => new NestedCondition(rule),
-        AttributeCondition { Operation: "eq" } asked => asked with { Operation = "ne" },
-        AttributeCondition { Operation: "ne" } asked => asked with { Operation = "eq" },
-        AttributeCondition { Operation: "defined" } asked => asked with { Operation = "not_defined" },
-        AttributeCondition { Operation: "not_defined" } asked => asked with { Operation = "defined" },
+        NestedCondition nested when Negate(nested.Rule) is { } rule => new NestedCondition(rule),
+        AttributeCondition { Operation: "eq" } comparison => comparison with { Operation = "ne" },
+        AttributeCondition { Operation: "ne" } comparison => comparison with { Operation = "eq" },
+        AttributeCondition { Operation: "defined" } comparison => comparison with { Operation = "not_defined" },
+        AttributeCondition { Operation: "not_defined" } comparison => comparison with { Operation = "defined" },
         _ => null,
     };
 }

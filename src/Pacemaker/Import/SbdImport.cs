@@ -12,11 +12,12 @@ namespace Ocf.Pacemaker;
 internal sealed class SbdImport(
     CorosyncSection file, Attributes options, ClusterConfiguration cluster, ImportLedger ledger)
 {
-    public const string Section = "sbd";
-    public const string NoPair = "watchdogs cannot fence with two_node; use a quorum device or auto-tie-breaker";
+    public const string SectionName = "sbd";
+    public const string TwoNodeWatchdogMessage =
+        "watchdogs cannot fence with two_node; use a quorum device or auto-tie-breaker";
 
-    private const string WatchdogTimeout = "fencing-watchdog-timeout|stonith-watchdog-timeout";
-    private const string UnknownDisk = "/dev/disk/by-id/REPLACE-ME";
+    private const string WatchdogTimeoutOption = "fencing-watchdog-timeout|stonith-watchdog-timeout";
+    private const string PlaceholderDisk = "/dev/disk/by-id/REPLACE-ME";
     private const int DefaultWatchdogSeconds = 5;
 
     public static bool HasDisk(ResourceDefinition resource) =>
@@ -24,18 +25,18 @@ internal sealed class SbdImport(
 
     /// <summary>Whether the cluster properties turn on watchdog fencing, which needs no disk.</summary>
     public static bool IsDiskless(Attributes options) =>
-        CibValue.Timeout(options.Peek(WatchdogTimeout)?.TrimStart('-') ?? "") is not null;
+        CibValue.ParseTimeout(options.Peek(WatchdogTimeoutOption)?.TrimStart('-') ?? "") is not null;
 
     /// <summary>
     /// Parses SBD's configuration file, which consists of shell assignments. An empty value means the default.
     /// </summary>
     public static CorosyncSection Parse(string name, string text)
     {
-        var section = new CorosyncSection(name, Section, Line: 1);
+        var section = new CorosyncSection(name, SectionName, Line: 1);
         foreach (var (index, line) in text.Split('\n').Select(each => each.Split(" #")[0].Trim()).Index())
         {
             if (line is "" or ['#', ..]) continue;
-            if (line.Split('=', 2) is not [var key, var quoted]) section.Skipped.Add(index + 1);
+            if (line.Split('=', 2) is not [var key, var quoted]) section.SkippedLines.Add(index + 1);
             else if (quoted.Trim('"', '\'') is not "" and var value)
                 // Taking the last word of the key drops a leading 'export'.
                 section.Set(key.Trim().Split(' ')[^1], value, index + 1);
@@ -48,90 +49,96 @@ internal sealed class SbdImport(
     /// Returns the watchdog device that <c>stonith-watchdog-timeout</c> implies. Returns null if the option is off or
     /// cannot be used, or if a resource already defines such a device.
     /// </summary>
-    public FencingDevice? ImpliedWatchdog(IReadOnlyList<FencingDevice> devices)
+    public FencingDevice? CreateImpliedWatchdog(IReadOnlyList<FencingDevice> devices)
     {
-        if (Wait() is not { } wait || devices.Any(each => each.Agent == FencingDevice.WatchdogAgent)) return null;
+        if (ConsumeWatchdogTimeout() is not { } wait || devices.Any(each => each.Agent == FencingDevice.WatchdogAgent))
+            return null;
         if (FindWatchdogObstacle(devices) is { } obstacle)
         {
-            options.Remark(WatchdogTimeout, ImportImpact.Fencing, $"is left out: {obstacle}");
+            options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, $"is left out: {obstacle}");
             return null;
         }
 
         return new FencingDevice(
-            devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, Watchdog(),
-            Sufficient(wait, isPill: false, what => options.Remark(WatchdogTimeout, ImportImpact.Fencing, what)),
+            devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, GetWatchdogParameters(),
+            RaiseToMinimum(wait, isPill: false, outcome =>
+                options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome)),
             new TimeSpan[cluster.Nodes.Count]);
     }
 
     /// <summary>Sets the parameters and the timeout of a watchdog or poison pill device.</summary>
-    public FencingDevice Complete(FencingDevice device, ResourceDefinition resource, Attributes parameters)
+    public FencingDevice CompleteDevice(FencingDevice device, ResourceDefinition resource, Attributes parameters)
     {
         var id = resource.Id;
         var hasDisk = HasDisk(resource);
         TimeSpan wait;
-        if (hasDisk) wait = MessageWait(device);
+        if (hasDisk) wait = EstimateMsgwait(device);
         else if (device.IsPoisonPill) wait = device.Timeout;
-        else wait = Wait() ?? device.Timeout;
-        var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
-        var timeout = Sufficient(
-            wait, device.IsPoisonPill, what => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {what}"));
+        else wait = ConsumeWatchdogTimeout() ?? device.Timeout;
+        var deviceParameters =
+            hasDisk ? [new("disk", ChooseDisk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
+        var timeout = RaiseToMinimum(
+            wait, device.IsPoisonPill, outcome => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {outcome}"));
         if (hasDisk)
             ledger.Add(
                 id, ImportImpact.Setup,
                 $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
-        return device with { Timeout = timeout, Parameters = [.. own.UnionBy(Watchdog(), each => each.Key)] };
+        return device with { Timeout = timeout,
+            Parameters = [.. deviceParameters.UnionBy(GetWatchdogParameters(), each => each.Key)] };
     }
 
     /// <summary>Returns the reason why the cluster cannot get an implied watchdog device, or null if it can.</summary>
     private string? FindWatchdogObstacle(IReadOnlyList<FencingDevice> devices)
     {
         if (devices.Any(each => each.IsPoisonPill)) return "a node obeys either a poison pill or a plain watchdog";
-        if (!options.Flag("have-watchdog", otherwise: true)) return "have-watchdog says that SBD does not run";
-        return cluster.Quorum.TwoNode ? NoPair : null;
+        if (!options.ConsumeBoolean("have-watchdog", defaultValue: true))
+            return "have-watchdog says that SBD does not run";
+        return cluster.Quorum.TwoNode ? TwoNodeWatchdogMessage : null;
     }
 
     /// <summary>
     /// Returns the watchdog timeout, or null without watchdog fencing. A negative value means that it is derived from
     /// SBD's own setting.
     /// </summary>
-    private TimeSpan? Wait()
+    private TimeSpan? ConsumeWatchdogTimeout()
     {
-        var timeout = options.Consume(WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it));
+        var timeout = options.Consume(
+            WatchdogTimeoutOption, text => text is ['-', ..] ? GetDefaultWait() : CibValue.ParseDuration(text));
         return timeout is { Ticks: > 0 } ? timeout : null;
     }
 
     /// <summary>Returns twice SBD's watchdog timeout, which is the default wait for a node to reset itself.</summary>
-    private TimeSpan DefaultWait() =>
+    private TimeSpan GetDefaultWait() =>
         2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
     /// <summary>
     /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout that exceeds it by a
     /// fifth.
     /// </summary>
-    private TimeSpan MessageWait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
-        ? DefaultWait()
+    private TimeSpan EstimateMsgwait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
+        ? GetDefaultWait()
         : TimeSpan.FromSeconds((long)device.Timeout.TotalSeconds * 5 / 6);
 
     /// <summary>Raises a wait to the minimum that Ocf's watchdog fencing needs, and reports if it does so.</summary>
-    private TimeSpan Sufficient(TimeSpan wait, bool isPill, Action<string> report)
+    private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPill, Action<string> report)
     {
-        var least = !isPill && cluster.Quorum.Witness is { } witness
+        var minimum = !isPill && cluster.Quorum.Witness is { } witness
             ? WatchdogTimes.LeastWith(witness, cluster.Timing)
             : cluster.Timing.Token * WatchdogTimes.LeastTokens;
-        if (wait >= least) return wait;
-        var need = least > cluster.Timing.Token * WatchdogTimes.LeastTokens
+        if (wait >= minimum) return wait;
+        var explanation = minimum > cluster.Timing.Token * WatchdogTimes.LeastTokens
             ? "must outlast the wait for the quorum device; a shorter 'timeout' there or a"
             : $"needs at least {WatchdogTimes.LeastTokens} tokens here; a";
-        report($"became {TimeText.Write(least)}: a watchdog {need} shorter 'token' allows a faster failover");
-        return least;
+        report($"became {TimeText.Write(minimum)}: a watchdog {explanation} shorter 'token' allows a faster failover");
+        return minimum;
     }
 
     /// <summary>Returns the parameter that names the watchdog device, or none if it is the default one.</summary>
-    private KeyValuePair<string, string>[] Watchdog() =>
+    private KeyValuePair<string, string>[] GetWatchdogParameters() =>
         file.Consume("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
 
     /// <summary>Returns the first SBD disk, or a placeholder if none is known. Ocf uses only one disk.</summary>
-    private string Disk(string id, Attributes parameters)
+    private string ChooseDisk(string id, Attributes parameters)
     {
         var disks = $"{parameters.Consume("devices|sbd_device")};{file.Consume("SBD_DEVICE")}"
             .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
@@ -140,7 +147,7 @@ internal sealed class SbdImport(
                 id, ImportImpact.Fencing, $"{id} uses one disk here; left out: {string.Join(", ", disks.Skip(1))}");
         ledger.Add(id, ImportImpact.Setup, disks is [var disk, ..]
             ? $"{id} became a poison pill, which needs 17 MiB of zeros on {disk}: erase it once SBD has stopped"
-            : $"the disk of {id} is not known: replace {UnknownDisk}, or give /etc/sysconfig/sbd too");
-        return disks.FirstOrDefault(UnknownDisk);
+            : $"the disk of {id} is not known: replace {PlaceholderDisk}, or give /etc/sysconfig/sbd too");
+        return disks.FirstOrDefault(PlaceholderDisk);
     }
 }

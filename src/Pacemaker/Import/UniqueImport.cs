@@ -7,27 +7,29 @@ namespace Ocf.Pacemaker;
 internal static class UniqueImport
 {
     /// <summary>Builds a globally unique clone of <paramref name="pattern"/> from its meta attributes.</summary>
-    public static UniqueClone Clone(ResourceGroup pattern, Attributes meta, int nodes, bool isPromotable)
+    public static UniqueClone CreateClone(ResourceGroup pattern, Attributes meta, int nodeCount, bool isPromotable)
     {
-        var max = meta.Number("clone-max", nodes, least: 1, UniqueClone.MostInstances);
-        var nodeMax = meta.Number("clone-node-max", otherwise: 1, least: 1, max);
+        var max = meta.ConsumeClampedInteger("clone-max", nodeCount, min: 1, UniqueClone.MostInstances);
+        var nodeMax = meta.ConsumeClampedInteger("clone-node-max", defaultValue: 1, min: 1, max);
         foreach (var name in (string[])["notify", "interleave"])
-            if (meta.Flag(name, otherwise: false))
-                meta.Remark(name, ImportImpact.Placement, "is left out: only an anonymous clone has it here");
+            if (meta.ConsumeBoolean(name, defaultValue: false))
+                meta.AddRemark(name, ImportImpact.Placement, "is left out: only an anonymous clone has it here");
         return new UniqueClone(pattern, max, nodeMax)
         {
-            IsOrdered = meta.Flag("ordered", otherwise: false),
+            IsOrdered = meta.ConsumeBoolean("ordered", defaultValue: false),
             PromotedMax = isPromotable
-                ? Math.Max(1, meta.Number(ResourceImport.PromotedMax, otherwise: 1, least: 0, max))
+                ? Math.Max(
+                    1, meta.ConsumeClampedInteger(ResourceImport.PromotedMaxOption, defaultValue: 1, min: 0, max))
                 : 0,
             PromotedNodeMax = isPromotable
-                ? Math.Max(1, meta.Number(ResourceImport.NodeMax, otherwise: 1, least: 0, nodeMax))
+                ? Math.Max(1,
+                    meta.ConsumeClampedInteger(ResourceImport.PromotedNodeMaxOption, defaultValue: 1, min: 0, nodeMax))
                 : 1,
         };
     }
 
     /// <summary>Converts a bundle to a group with one resource, which runs the container.</summary>
-    public static ResourceDefinition GroupOf(ResourceDefinition bundle, ContainerDefinition container)
+    public static ResourceDefinition ToContainerGroup(ResourceDefinition bundle, ContainerDefinition container)
     {
         // These are the timeouts that the container agents recommend. A start may have to pull the image.
         (string Name, long IntervalMs, string Timeout)[] operations =
@@ -55,7 +57,7 @@ internal static class UniqueImport
     }
 
     /// <summary>Whether nothing tells the replicas apart, so that they can be an anonymous clone.</summary>
-    public static bool AreAlike(ContainerDefinition container) =>
+    public static bool AreReplicasIdentical(ContainerDefinition container) =>
         container is { ReplicasPerHost: 1, FirstAddress: null, Replicas: > 0 }
         && !container.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal));
 
@@ -75,7 +77,7 @@ internal static class UniqueImport
     }
 
     /// <summary>Builds the unique clone whose instances are the replicas of a bundle.</summary>
-    public static UniqueClone Bundle(
+    public static UniqueClone CreateBundle(
         ResourceGroup pattern, string id, ContainerDefinition container, ImportLedger ledger)
     {
         var max = Math.Clamp(container.Replicas, 1, UniqueClone.MostInstances);

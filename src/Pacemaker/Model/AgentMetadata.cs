@@ -8,16 +8,16 @@ internal sealed class AgentMetadata(XElement root)
 {
     private readonly XElement _root = root;
 
-    public IEnumerable<string> Parameters => All("parameters", "parameter").Select(each => Name(each));
+    public IEnumerable<string> Parameters => GetElements("parameters", "parameter").Select(each => NameOf(each));
 
     /// <summary>
     /// The required parameters, except those that have a default. Some agents mark such parameters as required too.
     /// </summary>
-    public IEnumerable<string> Required =>
-        from each in All("parameters", "parameter")
+    public IEnumerable<string> RequiredParameters =>
+        from each in GetElements("parameters", "parameter")
         where each.Attribute("required")?.Value == "1"
             && each.Element("content")?.Attribute("default")?.Value is null or ""
-        select Name(each);
+        select NameOf(each);
 
     /// <summary>
     /// Returns the minimum timeout in milliseconds that the agent advises for an action, preferring the entry for the
@@ -25,15 +25,15 @@ internal sealed class AgentMetadata(XElement root)
     /// </summary>
     public long? TimeoutOf(string action, Role role)
     {
-        var own = All("actions", "action").Where(each => Name(each) == action).ToList();
-        var fitting = own.Find(each => RoleOf(each) == role) ?? own.FirstOrDefault();
-        return fitting?.Attribute("timeout") is { } timeout ? Written.Milliseconds(timeout.Value) : null;
+        var entries = GetElements("actions", "action").Where(each => NameOf(each) == action).ToList();
+        var bestEntry = entries.Find(each => RoleOf(each) == role) ?? entries.FirstOrDefault();
+        return bestEntry?.Attribute("timeout") is { } timeout ? Written.Milliseconds(timeout.Value) : null;
     }
 
-    private IEnumerable<XElement> All(string list, string name) => _root.Element(list)?.Elements(name) ?? [];
+    private IEnumerable<XElement> GetElements(string list, string name) => _root.Element(list)?.Elements(name) ?? [];
 
     private static Role RoleOf(XElement action) =>
-        CibValue.RoleOf(action.Attribute("role")?.Value ?? "") ?? Role.Unknown;
+        CibValue.ParseRole(action.Attribute("role")?.Value ?? "") ?? Role.Unknown;
 
-    private static string Name(XElement element) => element.Attribute("name")?.Value ?? "";
+    private static string NameOf(XElement element) => element.Attribute("name")?.Value ?? "";
 }

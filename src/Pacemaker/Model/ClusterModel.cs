@@ -20,8 +20,8 @@ internal sealed class ClusterModel
         foreach (var (tag, ids) in input.Tags) _tags.TryAdd(tag, ids);
         Primitives = _resources.FindAll(each => each.Kind == ResourceKind.Primitive);
         var links = new ConstraintLinks(Resolve);
-        Orders = [.. input.Orders.SelectMany(links.Of)];
-        Colocations = [.. input.Colocations.SelectMany(links.Of)];
+        Orders = [.. input.Orders.SelectMany(links.GetLinks)];
+        Colocations = [.. input.Colocations.SelectMany(links.GetLinks)];
     }
 
     public SchedulerInput Input { get; }
@@ -48,16 +48,16 @@ internal sealed class ClusterModel
         select (location, resource);
 
     /// <summary>The graph of mandatory orders: which actions cannot begin without which others.</summary>
-    public OrderGraph MandatoryOrder => field ??= GraphOf(order => order.Kind == OrderKind.Mandatory);
+    public OrderGraph MandatoryOrder => field ??= BuildOrderGraph(order => order.Kind == OrderKind.Mandatory);
 
     /// <summary>
     /// The graph of mandatory and optional orders: the sequence of actions that are planned together.
     /// </summary>
-    public OrderGraph PlannedOrder => field ??= GraphOf(order => order.Kind != OrderKind.Serialize);
+    public OrderGraph PlannedOrder => field ??= BuildOrderGraph(order => order.Kind != OrderKind.Serialize);
 
     public SharedNodes SharedNodes => field ??= new SharedNodes(_resources.Count, Colocations);
 
-    public string? Option(string name) => Input.Options.ValueOf(name);
+    public string? FindOption(string name) => Input.Options.ValueOf(name);
 
     /// <summary>Returns the meta-data of a primitive's agent, or null if the agent is not installed here.</summary>
     public AgentMetadata? MetadataOf(ModelResource primitive) =>
@@ -65,8 +65,8 @@ internal sealed class ClusterModel
             ? new AgentMetadata(root)
             : null;
 
-    private OrderGraph GraphOf(Func<OrderConstraint, bool> counts) =>
-        new(_resources, Orders.Where(link => counts(link.Order)));
+    private OrderGraph BuildOrderGraph(Func<OrderConstraint, bool> isIncluded) =>
+        new(_resources, Orders.Where(link => isIncluded(link.Order)));
 
     /// <summary>
     /// Returns the resources for these ids. A tag or template expands to its resources, and an unknown id is skipped.

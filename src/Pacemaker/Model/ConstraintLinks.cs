@@ -13,18 +13,18 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
     /// Returns the links of an order. In a sequential set each resource waits for the one before it, and each set waits
     /// for the previous set.
     /// </summary>
-    public IEnumerable<OrderLink> Of(OrderConstraint order)
+    public IEnumerable<OrderLink> GetLinks(OrderConstraint order)
     {
         if (order.Sets.Count == 0)
             yield return new(order, resolve([order.First]), order.FirstAction, resolve([order.Then]), order.ThenAction);
         foreach (var set in order.Sets.Where(each => each.Sequential))
-        foreach (var (first, then) in NeighboursIn(set))
+        foreach (var (first, then) in AdjacentPairs(set))
             yield return new(order, [first], ActionOf(set), [then], ActionOf(set));
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
         {
             // If any one resource of a set is enough, the next set is not certain to wait for a particular one.
             if (set.RequireAll || resolve(set.Resources).Count == 1)
-                yield return new(order, Tail(set), ActionOf(set), Head(next), ActionOf(next));
+                yield return new(order, TrailingResources(set), ActionOf(set), LeadingResources(next), ActionOf(next));
         }
     }
 
@@ -32,33 +32,34 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
     /// Returns the links of a colocation. In a sequential set each resource depends on the one before it, and each set
     /// depends on the next set.
     /// </summary>
-    public IEnumerable<ColocationLink> Of(ColocationConstraint colocation)
+    public IEnumerable<ColocationLink> GetLinks(ColocationConstraint colocation)
     {
         if (colocation.Sets.Count == 0)
             yield return new(
                 colocation, colocation.Score, resolve([colocation.Dependent]), colocation.DependentRole,
                 resolve([colocation.Primary]), colocation.PrimaryRole);
         foreach (var set in colocation.Sets.Where(each => each.Sequential))
-        foreach (var (primary, dependent) in NeighboursIn(set))
+        foreach (var (primary, dependent) in AdjacentPairs(set))
             yield return new(colocation, set.Score ?? colocation.Score, [dependent], set.Role, [primary], set.Role);
         foreach (var (set, next) in colocation.Sets.Zip(colocation.Sets.Skip(1)))
-            yield return new(colocation, colocation.Score, Head(set), set.Role, Tail(next), next.Role);
+            yield return new(
+                colocation, colocation.Score, LeadingResources(set), set.Role, TrailingResources(next), next.Role);
     }
 
     private static string ActionOf(ResourceSet set) => set.Action ?? "start";
 
-    private IEnumerable<(ModelResource, ModelResource)> NeighboursIn(ResourceSet set)
+    private IEnumerable<(ModelResource, ModelResource)> AdjacentPairs(ResourceSet set)
     {
         var members = resolve(set.Resources);
         return members.Zip(members.Skip(1));
     }
 
     /// <summary>Returns the first resource of a sequential set, or all resources of any other set.</summary>
-    private ModelResource[] Head(ResourceSet set) =>
+    private ModelResource[] LeadingResources(ResourceSet set) =>
         [.. resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
     /// <summary>Returns the last resource of a sequential set, or all resources of any other set.</summary>
-    private ModelResource[] Tail(ResourceSet set) =>
+    private ModelResource[] TrailingResources(ResourceSet set) =>
         [.. resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 }
 

@@ -7,7 +7,7 @@ namespace Ocf.Pacemaker;
 internal sealed class DirectedGraph
 {
     /// <summary>The number of bits in the <c>ulong</c> that one pass of <see cref="HavePaths"/> propagates.</summary>
-    private const int QuestionsPerPass = 64;
+    private const int GroupsPerPass = 64;
 
     private readonly int[] _componentOf;
     private readonly List<int>?[] _successorsOfComponent;
@@ -38,23 +38,23 @@ internal sealed class DirectedGraph
     /// take quadratic time on a long chain. Instead, queries with the same array of sources form a group that is given
     /// one bit, and one pass in topological order propagates the bits of 64 groups along the edges.
     /// </summary>
-    public bool[] HavePaths(IReadOnlyList<(int[] Sources, int Target)> questions)
+    public bool[] HavePaths(IReadOnlyList<(int[] Sources, int Target)> queries)
     {
-        var answers = new bool[questions.Count];
+        var answers = new bool[queries.Count];
         // For each component, the bits of the groups whose sources reach it.
         var reached = new ulong[_componentOf.Length];
-        var groups = Enumerable.Range(0, questions.Count)
-            .GroupBy(i => questions[i].Sources)
-            .Where(same => same.Key.Length > 0);
+        var groups = Enumerable.Range(0, queries.Count)
+            .GroupBy(i => queries[i].Sources)
+            .Where(queryGroup => queryGroup.Key.Length > 0);
         // Edges never lead to a lower component number, so a group's paths all lie between First and Last.
-        var bySources = groups
-            .Select(same => (
-                Questions: same,
-                First: same.Key.Min(ComponentOf),
-                Last: same.Max(i => ComponentOf(questions[i].Target))))
+        var orderedGroups = groups
+            .Select(queryGroup => (
+                Questions: queryGroup,
+                First: queryGroup.Key.Min(ComponentOf),
+                Last: queryGroup.Max(i => ComponentOf(queries[i].Target))))
             .Where(each => each.First <= each.Last)
             .OrderBy(each => each.First);
-        foreach (var pass in bySources.Chunk(QuestionsPerPass))
+        foreach (var pass in orderedGroups.Chunk(GroupsPerPass))
         {
             var first = pass[0].First;
             var last = pass.Max(each => each.Last);
@@ -64,7 +64,7 @@ internal sealed class DirectedGraph
             Propagate(reached, first, last);
             foreach (var (bit, each) in pass.Index())
             foreach (var i in each.Questions)
-                answers[i] = (reached[ComponentOf(questions[i].Target)] & (1UL << bit)) != 0;
+                answers[i] = (reached[ComponentOf(queries[i].Target)] & (1UL << bit)) != 0;
             Array.Clear(reached, first, last - first + 1);
         }
 
@@ -75,15 +75,15 @@ internal sealed class DirectedGraph
     {
         var finished = new Stack<int>();
         var isSeen = new bool[successors.Length];
-        var open = new Stack<(int Vertex, bool IsFinished)>(
+        var pending = new Stack<(int Vertex, bool IsFinished)>(
             Enumerable.Range(0, successors.Length).Select(vertex => (vertex, false)));
-        while (open.TryPop(out var next))
+        while (pending.TryPop(out var next))
         {
             if (next.IsFinished) finished.Push(next.Vertex);
             if (isSeen[next.Vertex]) continue;
             isSeen[next.Vertex] = true;
-            open.Push((next.Vertex, true));
-            foreach (var later in successors[next.Vertex] ?? []) open.Push((later, false));
+            pending.Push((next.Vertex, true));
+            foreach (var successor in successors[next.Vertex] ?? []) pending.Push((successor, false));
         }
 
         return finished;
@@ -94,16 +94,16 @@ internal sealed class DirectedGraph
         const int none = -1;
         var componentOf = new int[predecessors.Length];
         Array.Fill(componentOf, none);
-        var open = new Stack<int>();
+        var pending = new Stack<int>();
         var count = 0;
         foreach (var root in reversePostorder.Where(vertex => componentOf[vertex] == none))
         {
-            open.Push(root);
-            while (open.TryPop(out var vertex))
+            pending.Push(root);
+            while (pending.TryPop(out var vertex))
             {
                 if (componentOf[vertex] != none) continue;
                 componentOf[vertex] = count;
-                foreach (var earlier in predecessors[vertex] ?? []) open.Push(earlier);
+                foreach (var predecessor in predecessors[vertex] ?? []) pending.Push(predecessor);
             }
 
             count++;

@@ -18,7 +18,7 @@ internal sealed record Mistake(MistakeSite Site, bool IsError, string Problem, s
         new(site, IsError: false, problem, remedy);
 
     /// <summary>Returns a copy of this mistake with a different remedy for a <c>cluster.yaml</c>.</summary>
-    public Mistake InClusterFile(string remedy) => this with { ClusterFileRemedy = remedy };
+    public Mistake WithClusterFileRemedy(string remedy) => this with { ClusterFileRemedy = remedy };
 }
 
 /// <summary>The part of a configuration that has a mistake: a resource, or something more specific about it.</summary>

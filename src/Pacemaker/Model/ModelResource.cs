@@ -44,7 +44,7 @@ internal sealed class ModelResource(
 
     public bool IsCloned => Outermost.Kind == ResourceKind.Clone;
 
-    public bool IsPromotable => IsCloned ? Outermost.IsOn("promotable") : MaxPromotedReplicas > 0;
+    public bool IsPromotable => IsCloned ? Outermost.IsMetaTrue("promotable") : MaxPromotedReplicas > 0;
 
     /// <summary>Whether at most one of its instances is promoted at a time.</summary>
     public bool HasOnePrimary => IsCloned
@@ -68,7 +68,7 @@ internal sealed class ModelResource(
     public string? Meta(string name) =>
         definition.Meta.ValueOf(name) ?? (parent is null ? defaults.ValueOf(name) : parent.Meta(name));
 
-    public bool IsOn(string meta) => Meta(meta) is { } value && Written.IsTrue(value);
+    public bool IsMetaTrue(string meta) => Meta(meta) is { } value && Written.IsTrue(value);
 
     /// <summary>Whether it is the other resource, or part of it.</summary>
     public bool IsWithin(ModelResource other) => this == other || parent?.IsWithin(other) == true;

@@ -39,24 +39,24 @@ internal sealed class OrderGraph
     /// <summary>
     /// Returns each item with whether the wait that it describes is enforced, directly or through other actions.
     /// </summary>
-    public IEnumerable<(T Item, bool Waits)> Test<T>(IEnumerable<T> items, Func<T, ActionWait> waitOf)
+    public IEnumerable<(T Item, bool Waits)> CheckWaits<T>(IEnumerable<T> items, Func<T, ActionWait> waitOf)
     {
         var all = items.ToList();
         // The graph answers queries together only if they share the same array of sources, so the arrays are cached.
         var sources = new Dictionary<(IReadOnlyList<ModelResource>, string), int[]>();
-        var answers = _graph.HavePaths([.. all.Select(waitOf).Select(QuestionOf)]);
+        var answers = _graph.HavePaths([.. all.Select(waitOf).Select(ToPathQuery)]);
         return all.Zip(answers);
 
-        (int[], int) QuestionOf(ActionWait wait)
+        (int[], int) ToPathQuery(ActionWait wait)
         {
             var key = (wait.AnyOf, wait.FirstAction);
             if (!sources.TryGetValue(key, out var vertices))
             {
-                vertices = [.. wait.AnyOf.Select(first => End(first, wait.FirstAction))];
+                vertices = [.. wait.AnyOf.Select(first => EndVertex(first, wait.FirstAction))];
                 sources[key] = vertices;
             }
 
-            return (vertices, Beginning(wait.Then, wait.ThenAction));
+            return (vertices, BeginVertex(wait.Then, wait.ThenAction));
         }
     }
 
@@ -67,28 +67,28 @@ internal sealed class OrderGraph
     private void AddImpliedOrders(ModelResource resource)
     {
         var isOrderedGroup = resource.Kind == ResourceKind.Group
-            && CibValue.Flag(resource.Definition.Meta.ValueOf("ordered") ?? "") != false;
+            && CibValue.ParseBoolean(resource.Definition.Meta.ValueOf("ordered") ?? "") != false;
         var isPromotable = resource.IsPromotable;
         foreach (var action in Actions.Where(each => isPromotable || each is "start" or "stop"))
         {
             // An action that nothing waits for needs a vertex too, because a query may name it.
-            _ = End(resource, action);
+            _ = EndVertex(resource, action);
             foreach (var member in resource.Children)
             {
-                _edges.Add((Beginning(resource, action), Beginning(member, action)));
-                _edges.Add((End(member, action), End(resource, action)));
+                _edges.Add((BeginVertex(resource, action), BeginVertex(member, action)));
+                _edges.Add((EndVertex(member, action), EndVertex(resource, action)));
             }
 
             if (!isOrderedGroup) continue;
             foreach (var (earlier, later) in resource.Children.Zip(resource.Children.Skip(1)))
                 _edges.Add(action is "start" or "promote"
-                    ? (End(earlier, action), Beginning(later, action))
-                    : (End(later, action), Beginning(earlier, action)));
+                    ? (EndVertex(earlier, action), BeginVertex(later, action))
+                    : (EndVertex(later, action), BeginVertex(earlier, action)));
         }
 
         if (!isPromotable) return;
-        _edges.Add((End(resource, "start"), Beginning(resource, "promote")));
-        _edges.Add((End(resource, "demote"), Beginning(resource, "stop")));
+        _edges.Add((EndVertex(resource, "start"), BeginVertex(resource, "promote")));
+        _edges.Add((EndVertex(resource, "demote"), BeginVertex(resource, "stop")));
     }
 
     /// <summary>
@@ -99,26 +99,27 @@ internal sealed class OrderGraph
     {
         var firsts = link.Firsts.Where(each => HasAction(each, link.FirstAction)).ToList();
         var thens = link.Thens.Where(each => HasAction(each, link.ThenAction)).Except(firsts).ToList();
-        if (firsts is [var one] && thens is [var other] && (one.IsWithin(other) || other.IsWithin(one))) return;
+        if (firsts is [var onlyFirst] && thens is [var onlyThen]
+            && (onlyFirst.IsWithin(onlyThen) || onlyThen.IsWithin(onlyFirst))) return;
         // A vertex between the two sides keeps the number of edges linear.
         var between = _vertexCount++;
-        foreach (var first in firsts) _edges.Add((End(first, link.FirstAction), between));
+        foreach (var first in firsts) _edges.Add((EndVertex(first, link.FirstAction), between));
         foreach (var then in thens)
         {
-            _edges.Add((between, Beginning(then, link.ThenAction)));
-            _edgesOfOrders.Add((link, between, Beginning(then, link.ThenAction)));
+            _edges.Add((between, BeginVertex(then, link.ThenAction)));
+            _edgesOfOrders.Add((link, between, BeginVertex(then, link.ThenAction)));
         }
     }
 
     private static bool HasAction(ModelResource resource, string action) =>
         action is "start" or "stop" || resource.IsPromotable;
 
-    private int Beginning(ModelResource resource, string action) => VertexOf((resource.Index, action, false));
+    private int BeginVertex(ModelResource resource, string action) => GetOrAddVertex((resource.Index, action, false));
 
-    private int End(ModelResource resource, string action) =>
-        VertexOf((resource.Index, action, resource.Children.Count > 0));
+    private int EndVertex(ModelResource resource, string action) =>
+        GetOrAddVertex((resource.Index, action, resource.Children.Count > 0));
 
-    private int VertexOf((int, string, bool) key)
+    private int GetOrAddVertex((int, string, bool) key)
     {
         if (_vertices.TryGetValue(key, out var vertex)) return vertex;
         vertex = _vertexCount++;

@@ -33,7 +33,7 @@ internal sealed class SharedNodes
         var outermost = resource.Outermost;
         if (resource.HasInstances)
             return role == Role.Promoted && resource.HasOnePrimary ? RootOf(outermost.Index) : null;
-        var staysTogether = CibValue.Flag(outermost.Definition.Meta.ValueOf("collocated") ?? "") != false;
+        var staysTogether = CibValue.ParseBoolean(outermost.Definition.Meta.ValueOf("collocated") ?? "") != false;
         return RootOf(staysTogether ? outermost.Index : resource.Index);
     }
 

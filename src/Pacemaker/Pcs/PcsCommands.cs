@@ -7,13 +7,13 @@ internal static partial class PcsCommands
 {
     /// <summary>Applies a command, given as all its words from <c>pcs</c> on.</summary>
     /// <returns>Whether it has changed the draft.</returns>
-    public static bool Apply(List<CibWord> all, PcsDraft draft)
+    public static bool Apply(List<CibWord> allWords, PcsDraft draft)
     {
-        var (plain, flags) = PcsFlags.Split(all);
-        var words = new CibStatement(plain);
-        var text = string.Join(' ', plain.Skip(1).Select(each => each.Text));
-        if (ChangesNothing().IsMatch(text)) return false;
-        var dryRunFlag = flags.Take("--help") ?? flags.Take("--simulate");
+        var (positionalWords, flags) = PcsFlags.Split(allWords);
+        var words = new CibStatement(positionalWords);
+        var text = string.Join(' ', positionalWords.Skip(1).Select(each => each.Text));
+        if (NonConfiguringCommandPattern().IsMatch(text)) return false;
+        var dryRunFlag = flags.Consume("--help") ?? flags.Consume("--simulate");
         if (dryRunFlag is not null) return false;
         var subject = words.Take("a command");
         var impact = subject.Text switch
@@ -23,8 +23,9 @@ internal static partial class PcsCommands
             "acl" or "alert" => ImportImpact.Operation,
             _ => ImportImpact.Placement,
         };
-        if (all.Find(word => word.Text.Any(Paste.IsTypographic) && word.Name != "description") is { } typeset)
-            throw typeset.Fault("this word has a typographic quote or dash; write a plain one");
+        if (allWords.Find(word => word.Text.Any(PastedText.IsTypographic) && word.Name != "description")
+            is { } typographicWord)
+            throw typographicWord.Fault("this word has a typographic quote or dash; write a plain one");
         try
         {
             if (!Dispatch(subject.Text, words, flags, draft))
@@ -32,14 +33,16 @@ internal static partial class PcsCommands
         }
         catch (CibFault fault)
         {
-            draft.Remark(all[0], impact, $"this command is left out: {fault.Problem}");
+            draft.AddRemark(allWords[0], impact, $"this command is left out: {fault.Problem}");
             draft.HasLeftOut |= impact != ImportImpact.Operation;
             return false;
         }
 
         if (words.Next is { } rest)
-            draft.Remark(rest, impact, $"{rest.Shown} and the words behind it are left out: they are not understood");
-        foreach (var flag in flags.Rest) draft.Remark(flag, impact, $"{flag.Shown} is left out: it is not understood");
+            draft.AddRemark(
+                rest, impact, $"{rest.DisplayText} and the words behind it are left out: they are not understood");
+        foreach (var flag in flags.Unconsumed)
+            draft.AddRemark(flag, impact, $"{flag.DisplayText} is left out: it is not understood");
         return true;
     }
 
@@ -70,5 +73,5 @@ internal static partial class PcsCommands
         | (cluster|booth)\ (auth|start|stop|enable|disable|sync|pull|cib|cib-push|cib-upgrade|reload)(\ |$) )
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex ChangesNothing();
+    private static partial Regex NonConfiguringCommandPattern();
 }

@@ -11,40 +11,41 @@ namespace Ocf.Pacemaker;
 internal sealed partial class PcsConfig
 {
     private readonly PcsDraft _draft = new();
-    private CibWord? _name;
+    private CibWord? _clusterName;
 
     /// <summary>Whether the text is the complete output, which is recognized by its list of nodes.</summary>
-    public static bool IsWhole(string text) => Heading().IsMatch(text);
+    public static bool IsCompleteOutput(string text) => NodesHeadingPattern().IsMatch(text);
 
     /// <summary>Whether the text has resources or location constraints in the layout of <c>pcs config</c>.</summary>
-    public static bool IsPart(string text) => Sign().IsMatch(text);
+    public static bool IsPartialOutput(string text) => PartialOutputPattern().IsMatch(text);
 
     /// <exception cref="CibFault">A line is of a known kind, and has a mistake.</exception>
     public static CibText Read(string text, CorosyncFile? corosync)
     {
-        CibText.Check(text);
+        CibText.Validate(text);
         var reader = new PcsConfig();
         var sections = PcsLine.Parse(
             text,
-            line => reader.SectionOf(line) is not null,
-            (place, what) => reader._draft.Assume(place, Setup, what));
+            line => reader.FindSectionReader(line) is not null,
+            (place, message) => reader._draft.AddAssumption(place, Setup, message));
         foreach (var section in sections)
-            if (reader.SectionOf(section) is var (impact, read))
+            if (reader.FindSectionReader(section) is var (impact, read))
             {
                 read(section);
                 reader.ReportUnread(section, impact);
             }
 
         var draft = reader._draft;
-        if (reader._name is { Text: not "" } name)
-            draft.DefaultSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
-        var commandLines = Paste.Lines(text).Index().Where(it => PcsScript.Recognizes(it.Item, orCommented: true));
+        if (reader._clusterName is { Text: not "" } name)
+            draft.GetOrAddDefaultSet("crm_config", name).SetPairs(name.WithText($"cluster-name={name.Text}"));
+        var commandLines =
+            PastedText.Lines(text).Index().Where(line => PcsScript.Recognizes(line.Item, includeCommented: true));
         foreach (var (index, _) in commandLines)
-            draft.Remark(
-                new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
+            draft.AddRemark(
+                new CibWord(Text: "", index + 1, Column: 1, UnquotedLength: 0),
                 Placement,
                 "this command is left out: only the output is read");
-        reader.ReportUnprinted();
+        reader.ReportMissingNodeAttributes();
         return draft.Finish(corosync);
     }
 
@@ -52,21 +53,21 @@ internal sealed partial class PcsConfig
     /// Returns the reader of the section that this line heads, and the impact of an unread line in it. Returns null if
     /// the line is not a heading.
     /// </summary>
-    private (ImportImpact Impact, Action<PcsLine> Read)? SectionOf(PcsLine line) => line.Label switch
+    private (ImportImpact Impact, Action<PcsLine> Read)? FindSectionReader(PcsLine line) => line.Label switch
     {
-        "Cluster Name" => (Placement, each => _name = each.Rest),
-        "Corosync Nodes" or "Pacemaker Nodes" => (Quorum, Nodes),
-        "Resources" when line.Rest.Text == "" => (Placement, Resources),
-        "Stonith Devices" => (Fencing, Resources),
-        "Fencing Levels" => (Fencing, Levels),
-        "Alerts" => (Operation, Alerts),
-        "Resources Defaults" or "Resource Defaults" => (Placement, each => Defaults(each, "rsc_defaults")),
-        "Operations Defaults" or "Operation Defaults" => (Operation, each => Defaults(each, "op_defaults")),
-        "Cluster Properties" => (Placement, Properties),
+        "Cluster Name" => (Placement, each => _clusterName = each.Rest),
+        "Corosync Nodes" or "Pacemaker Nodes" => (Quorum, ReadNodes),
+        "Resources" when line.Rest.Text == "" => (Placement, ReadResources),
+        "Stonith Devices" => (Fencing, ReadResources),
+        "Fencing Levels" => (Fencing, ReadFencingLevels),
+        "Alerts" => (Operation, ReadAlerts),
+        "Resources Defaults" or "Resource Defaults" => (Placement, each => ReadDefaults(each, "rsc_defaults")),
+        "Operations Defaults" or "Operation Defaults" => (Operation, each => ReadDefaults(each, "op_defaults")),
+        "Cluster Properties" => (Placement, ReadProperties),
         "Node Attributes" => (Placement, each => ReadNodeAttributes(each, "instance_attributes")),
         "Node Utilization" => (Placement, each => ReadNodeAttributes(each, "utilization")),
-        "Tags" => (Placement, Tags),
-        "Quorum" => (Quorum, Votes),
+        "Tags" => (Placement, ReadTags),
+        "Quorum" => (Quorum, ReadQuorum),
         _ => PcsConfigConstraints.KindOf(line) is { } kind
             ? (Placement, new PcsConfigConstraints(_draft, kind).Read)
             : null,
@@ -77,7 +78,7 @@ internal sealed partial class PcsConfig
         foreach (var line in parent.Children)
             if (line.IsRead) ReportUnread(line, impact);
             else
-                _draft.Remark(
+                _draft.AddRemark(
                     line.Whole, impact,
                     $"this line{(line.Children is [] ? "" : ", with those below it,")} is left out: it is not "
                     + "understood here; restore its indentation, or use the output of 'pcs cluster cib'");
@@ -87,53 +88,53 @@ internal sealed partial class PcsConfig
     /// Warns if rules or utilization need node attributes that the text lacks. Since pcs 0.10 the output omits them, so
     /// a rule that tests one would never hold.
     /// </summary>
-    private void ReportUnprinted()
+    private void ReportMissingNodeAttributes()
     {
         if (_draft.Section("nodes").Elements().Any(node => node.HasElements)) return;
         // Attributes whose names begin with '#' are built in, so they need no definition.
-        var needing = _draft.Section("constraints").Descendants()
-            .Where(each => each.Text("attribute") + each.Text("node-attribute") is [not '#', ..])
+        var attributeUsers = _draft.Section("constraints").Descendants()
+            .Where(each => each.AttributeText("attribute") + each.AttributeText("node-attribute") is [not '#', ..])
             .Concat(_draft.Section("resources").Descendants("utilization"));
-        foreach (var each in needing.Take(1))
-            _draft.Remark(
-                CibWord.Of(each), Setup,
+        foreach (var each in attributeUsers.Take(1))
+            _draft.AddRemark(
+                CibWord.SourceOf(each), Setup,
                 "'pcs config' prints no attributes or capacities of nodes; if they have permanent ones, append the "
                 + "output of 'pcs node attribute' and 'pcs node utilization'");
     }
 
-    private void Nodes(PcsLine section)
+    private void ReadNodes(PcsLine section)
     {
         var lines = section.Consume("").Prepend(section);
-        foreach (var name in lines.SelectMany(line => line.Words().TakeAll(_ => true)))
+        foreach (var name in lines.SelectMany(line => line.SplitWords().TakeAll(_ => true)))
         {
             // Corosync may know the same nodes by other names. Pacemaker's names come later, and replace them.
             if (section.Label == "Pacemaker Nodes" && !section.IsRead) _draft.Section("nodes").RemoveNodes();
             section.IsRead = true;
             _draft.Setup.Nodes[name.Text] = [];
-            _draft.Node(name);
+            _draft.GetOrAddNode(name);
         }
     }
 
     private void ReadNodeAttributes(PcsLine section, string kind)
     {
         foreach (var line in section.Consume(each => each.Label != "" && each.Rest.IsPair))
-            _draft.Node(line.Whole.With(line.Label)).PutIn(kind, line.Values().Pairs);
+            _draft.GetOrAddNode(line.Whole.WithText(line.Label)).SetPairsIn(kind, line.ParseNameAndPairs().Pairs);
     }
 
-    private void Resources(PcsLine section) =>
+    private void ReadResources(PcsLine section) =>
         new PcsConfigResources(_draft).ReadMembers(section, _draft.Section("resources"));
 
-    private void Levels(PcsLine section)
+    private void ReadFencingLevels(PcsLine section)
     {
         foreach (var target in section.Consume(
             "Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
-        foreach (var level in target.Consume(each => Level().IsMatch(each.Whole.Text)))
+        foreach (var level in target.Consume(each => FencingLevelPattern().IsMatch(each.Whole.Text)))
         {
-            var parts = Level().Match(level.Whole.Text).Groups;
-            var index = level.Whole.With(parts[1].Value);
-            var devices = parts[2].Value.Split(' ').Select(level.Whole.With);
+            var parts = FencingLevelPattern().Match(level.Whole.Text).Groups;
+            var index = level.Whole.WithText(parts[1].Value);
+            var devices = parts[2].Value.Split(' ').Select(level.Whole.WithText);
             _draft.Section("fencing-topology").Add(
-                PcsElements.Level(index, GetTargetKind(target), target.Rest.Text, devices));
+                PcsElements.CreateFencingLevel(index, GetTargetKind(target), target.Rest.Text, devices));
         }
     }
 
@@ -145,42 +146,43 @@ internal sealed partial class PcsConfig
         return target.Rest.Text.AsSpan().ContainsAny("*+?[(|^$\\") ? "regexp" : "node";
     }
 
-    private void Alerts(PcsLine section)
+    private void ReadAlerts(PcsLine section)
     {
         foreach (var line in section.Consume("Alert"))
         {
-            var alert = Add(line, "alert", _draft.Section("alerts"));
+            var alert = AddElement(line, "alert", _draft.Section("alerts"));
             foreach (var each in line.Consume("Recipients").SelectMany(list => list.Consume("Recipient")))
-                Add(each, "recipient", alert);
+                AddElement(each, "recipient", alert);
         }
 
-        XElement Add(PcsLine line, string kind, XElement parent)
+        XElement AddElement(PcsLine line, string kind, XElement parent)
         {
             // The text is "ID" or "ID (NAME=VALUE)".
             var parts = line.Rest.Text.Split(" (", 2);
             var element = line.Rest.Element(kind, ("id", parts[0]));
-            if (parts is [_, [.. var option, ')']]) line.Rest.With(option).SetOn(element);
+            if (parts is [_, [.. var option, ')']]) line.Rest.WithText(option).SetOn(element);
             foreach (var each in line.Consume("Path", "Value"))
                 element.SetAttributeValue(each.Label.ToLowerInvariant(), each.Rest.Text);
-            PcsConfigResources.ReadSets(line, element);
+            PcsConfigResources.ReadAttributeSets(line, element);
             return _draft.Add(parent, element);
         }
     }
 
-    private void Defaults(PcsLine section, string name)
+    private void ReadDefaults(PcsLine section, string name)
     {
         foreach (var line in section.Consume("Meta Attrs", "Meta Attributes"))
-            _draft.Section(name).Add(PcsConfigResources.Set(line, "meta_attributes"));
-        if (section.ConsumeSettings() is [_, ..] pairs) _draft.DefaultSet(name, section.Whole).Put(pairs);
+            _draft.Section(name).Add(PcsConfigResources.ReadAttributeSet(line, "meta_attributes"));
+        if (section.ConsumeSettings() is [_, ..] pairs) _draft.GetOrAddDefaultSet(name, section.Whole).SetPairs(pairs);
     }
 
-    private void Properties(PcsLine section)
+    private void ReadProperties(PcsLine section)
     {
-        if (section.Rest.Text == "") _draft.DefaultSet("crm_config", section.Whole).Put(section.ConsumeSettings());
-        else _draft.Section("crm_config").Add(PcsConfigResources.Set(section, "cluster_property_set"));
+        if (section.Rest.Text == "")
+            _draft.GetOrAddDefaultSet("crm_config", section.Whole).SetPairs(section.ConsumeSettings());
+        else _draft.Section("crm_config").Add(PcsConfigResources.ReadAttributeSet(section, "cluster_property_set"));
     }
 
-    private void Tags(PcsLine section)
+    private void ReadTags(PcsLine section)
     {
         foreach (var line in section.Consume(each => each is { Label: "", Children: [_, ..] }))
         {
@@ -189,7 +191,7 @@ internal sealed partial class PcsConfig
         }
     }
 
-    private void Votes(PcsLine section)
+    private void ReadQuorum(PcsLine section)
     {
         var setup = _draft.Setup;
         foreach (var line in section.Consume("Options")) setup.Set("quorum", line.ConsumeSettings());
@@ -199,22 +201,22 @@ internal sealed partial class PcsConfig
             foreach (var line in device.Consume("Heuristics")) setup.Set("heuristics", line.ConsumeSettings());
             foreach (var model in device.Consume("Model"))
             {
-                setup.Set("device", model.Rest.With($"model={model.Rest.Text}"));
+                setup.Set("device", model.Rest.WithText($"model={model.Rest.Text}"));
                 setup.Set(model.Rest.Text, model.ConsumeSettings());
             }
         }
 
         if (section.Children.Exists(line => line.Children.Count > 0))
-            _draft.Remark(section.Whole, Cosmetic, "the token is Corosync's default, unless corosync.conf is given");
+            _draft.AddRemark(section.Whole, Cosmetic, "the token is Corosync's default, unless corosync.conf is given");
     }
 
     [GeneratedRegex(@"^[ \t]*(Corosync|Pacemaker) Nodes:", RegexOptions.Multiline)]
-    private static partial Regex Heading();
+    private static partial Regex NodesHeadingPattern();
 
     [GeneratedRegex(@"^[ \t]*(Resource: \S+\s+\(class=|Location Constraints:)", RegexOptions.Multiline)]
-    private static partial Regex Sign();
+    private static partial Regex PartialOutputPattern();
 
     /// <summary>Matches a line such as <c>Level 1 - ipmi pdu</c>, and captures the index and the devices.</summary>
     [GeneratedRegex(@"^Level (\d+)(?: -|:) ([^()]+?)(?: \(id:.*\))?$")]
-    private static partial Regex Level();
+    private static partial Regex FencingLevelPattern();
 }

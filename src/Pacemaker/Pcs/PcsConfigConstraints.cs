@@ -19,11 +19,11 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         _ => null,
     };
 
-    public static XElement Rule(PcsLine line)
+    public static XElement ParseRule(PcsLine line)
     {
-        var rule = Finish(line, line.Words(), line.Whole.Element("rule"));
+        var rule = ApplyOptions(line, line.SplitWords(), line.Whole.Element("rule"));
         var operands = line.Consume("Rule", "Expression");
-        rule.Add(operands.Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
+        rule.Add(operands.Select(each => each.Label == "Rule" ? ParseRule(each) : ParseExpression(each)));
         return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
     }
 
@@ -39,52 +39,54 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     /// <summary>Reads a constraint from a line without a label, or marks the line as unread if it has none.</summary>
     private void ReadSentence(PcsLine line)
     {
-        var words = line.Words();
-        if (Sentence(words, line.Whole.Element(kind)) is { } constraint) Add(line, words, constraint);
+        var words = line.SplitWords();
+        if (ParseSentence(words, line.Whole.Element(kind)) is { } constraint) AddConstraint(line, words, constraint);
         else line.IsRead = false;
     }
 
-    private static XElement Expression(PcsLine line)
+    private static XElement ParseExpression(PcsLine line)
     {
-        var words = line.Words();
+        var words = line.SplitWords();
         var expression = line.Children.Exists(each => each.Label == "Date Spec")
             ? line.Whole.Element("date_expression", ("operation", "date_spec"))
             : words.TakeExpression();
         // The id after 'to duration' belongs to the expression.
         expression.Elements().Attributes("id").Remove();
         foreach (var each in line.Consume("Date Spec", "Duration"))
-            Finish(each, each.Words(), expression.Part(each.Label == "Duration" ? "duration" : "date_spec"));
-        return Finish(line, words, expression);
+            ApplyOptions(
+                each, each.SplitWords(), expression.GetOrAddChild(each.Label == "Duration" ? "duration" : "date_spec"));
+        return ApplyOptions(line, words, expression);
     }
 
     /// <summary>Sets the options from the rest of the line and the lines below on the element. Returns it.</summary>
-    private static XElement Finish(PcsLine line, CibStatement words, XElement element)
+    private static XElement ApplyOptions(PcsLine line, CibStatement words, XElement element)
     {
         words.ParseOptions(element).WithOptions(line.ConsumePairs());
         return words.Next is null ? element : throw words.Expected("an option, or the end of the line");
     }
 
-    private void Add(PcsLine line, CibStatement words, XElement constraint)
+    private void AddConstraint(PcsLine line, CibStatement words, XElement constraint)
     {
         // Rules are either below a "Rules" label or directly below the constraint.
         var ruleParents = line.Consume("Rules").Append(line);
-        constraint.Add(ruleParents.SelectMany(each => each.Consume("Rule")).Select(Rule));
-        draft.AddConstraint(Finish(line, words, constraint));
+        constraint.Add(ruleParents.SelectMany(each => each.Consume("Rule")).Select(ParseRule));
+        draft.AddConstraint(ApplyOptions(line, words, constraint));
     }
 
     /// <summary>
     /// Parses the words into the constraint. Returns null if they do not begin like a constraint of this kind.
     /// </summary>
-    private XElement? Sentence(CibStatement words, XElement constraint)
+    private XElement? ParseSentence(CibStatement words, XElement constraint)
     {
         if (words.Next?.Is("set") == true) return words.ParseSets(constraint);
-        if (kind == "rsc_location") return Location(words, constraint);
-        var (first, joint, second) = kind == "rsc_order" ? ("first", "then", "then") : ("rsc", "with", "with-rsc");
-        Side(first);
+        if (kind == "rsc_location") return ParseLocation(words, constraint);
+        var (first, conjunction, second) =
+            kind == "rsc_order" ? ("first", "then", "then") : ("rsc", "with", "with-rsc");
+        ParseSide(first);
         if (kind != "rsc_ticket")
         {
-            if (words.TakeKeyword(joint) is null) return null;
-            Side(second);
+            if (words.TakeKeyword(conjunction) is null) return null;
+            ParseSide(second);
             ParseUnlabelledStrength(words, constraint);
         }
         else if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
@@ -94,7 +96,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         return constraint;
 
         // Parses "[ACTION or ROLE] [resource] ID" into the attributes that begin with the name. Roles are capitalized.
-        void Side(string name)
+        void ParseSide(string name)
         {
             // pcs omits an action that the CIB lacks. In Pacemaker the second action then defaults to the first.
             if (kind == "rsc_order")
@@ -112,11 +114,11 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     {
         if (kind == "rsc_order" && words.TakeKeyword("Mandatory", "Optional", "Serialize") is { } orderKind)
             constraint.SetAttributeValue("kind", orderKind.Text);
-        else if (words.TakeIf(word => CibValue.Score(word.Text) is not null) is { } score)
+        else if (words.TakeIf(word => CibValue.ParseScore(word.Text) is not null) is { } score)
             constraint.SetAttributeValue("score", score.Text);
     }
 
-    private static XElement? Location(CibStatement words, XElement location)
+    private static XElement? ParseLocation(CibStatement words, XElement location)
     {
         location.SetAttributeValue("role", words.TakeRole());
         if (words.TakeKeyword("resource") is null) return null;
@@ -128,49 +130,49 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         words.Require("with");
         words.Require("score");
         var score = words.Take("a score").Text;
-        location.SetAttributeValue("score", verb.Is("avoids") ? PcsElements.Negated(score) : score);
+        location.SetAttributeValue("score", verb.Is("avoids") ? PcsElements.NegateScore(score) : score);
         return location;
     }
 
     /// <summary>The old layout lists the locations of a resource below it.</summary>
     private void ReadLocations(PcsLine resource)
     {
-        var named = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);
+        var resourceAttribute = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);
         foreach (var list in resource.Consume("Enabled on", "Disabled on", "Constraint"))
         {
             // A single location follows the label on the same line. Otherwise each has a line below the label.
             List<PcsLine> lines = list.Rest.Text == "" ? list.Consume("Node") : [list];
             foreach (var line in lines)
             {
-                var words = line.Words();
-                var first = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
-                Add(line, words, line.Whole.Element(kind, named, first));
+                var words = line.SplitWords();
+                var idOrNodeAttribute = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
+                AddConstraint(line, words, line.Whole.Element(kind, resourceAttribute, idOrNodeAttribute));
             }
         }
     }
 
     private void ReadSets(PcsLine line)
     {
-        var words = line.Words();
+        var words = line.SplitWords();
         var constraint = line.Whole.Element(kind, ("id", words.TakeIf(word => !word.IsPair)?.Text));
         foreach (var each in line.Consume("Resource Set"))
         {
             var set = each.Whole.Element("resource_set").WithOptions(each.ConsumePairs());
             var members = each.Consume("Resources")
                 .SelectMany(list => list.Consume("").Prepend(list))
-                .SelectMany(list => list.Words().TakeAll(_ => true))
+                .SelectMany(list => list.SplitWords().TakeAll(_ => true))
                 .ToList();
             set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
             constraint.Add(set);
             var doesOrderMatter = kind is "rsc_order" or "rsc_colocation" && members.Count > 1
-                && CibValue.Flag(set.Text("sequential")) != false;
+                && CibValue.ParseBoolean(set.AttributeText("sequential")) != false;
             var sortedMembers = members.OrderBy(member => member.Text, StringComparer.Ordinal);
             if (doesOrderMatter && members.SequenceEqual(sortedMembers))
-                draft.Remark(
+                draft.AddRemark(
                     members[0], ImportImpact.Placement,
                     "some versions of pcs print a set sorted by name: check this order, or use 'pcs cluster cib'");
         }
 
-        Add(line, words, constraint);
+        AddConstraint(line, words, constraint);
     }
 }

@@ -5,22 +5,24 @@ namespace Ocf.Pacemaker;
 /// <summary>Parses the resources and fence devices in the output of <c>pcs config</c> into a draft.</summary>
 internal sealed class PcsConfigResources(PcsDraft draft)
 {
-    /// <summary>Adds the resources that are indented below a line to <paramref name="outer"/>, recursively.</summary>
-    public void ReadMembers(PcsLine parent, XElement outer)
+    /// <summary>
+    /// Adds the resources that are indented below a line to <paramref name="container"/>, recursively.
+    /// </summary>
+    public void ReadMembers(PcsLine parent, XElement container)
     {
         // A device in a group or clone is printed there, and again among the devices. The repetition is skipped.
         if (parent.Label == "Stonith Devices")
-            foreach (var again in parent.Consume(line => IsDeviceDefinedElsewhere(line, outer)))
-                again.Children.Clear();
+            foreach (var duplicate in parent.Consume(line => IsDeviceDefinedElsewhere(line, container)))
+                duplicate.Children.Clear();
         foreach (var line in parent.Consume("Resource", "Group", "Clone", "Master", "Bundle"))
         {
-            var words = line.Words();
+            var words = line.SplitWords();
             var kind = line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant();
-            var resource = words.ParseOptions(words.Begin(kind));
-            draft.Add(outer, resource);
+            var resource = words.ParseOptions(words.BeginElement(kind));
+            draft.Add(container, resource);
             if (words.Next is not null) throw words.Expected("the end of the line");
-            ReadSets(line, resource);
-            foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.Part("operations"));
+            ReadAttributeSets(line, resource);
+            foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.GetOrAddChild("operations"));
             if (kind == "primitive") continue;
             if (kind == "bundle") ReadContainer(line, resource);
             else if (!line.Children.Exists(child => child.Label is "Resource" or "Group"))
@@ -30,34 +32,37 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         }
     }
 
-    private bool IsDeviceDefinedElsewhere(PcsLine line, XElement outer)
+    private bool IsDeviceDefinedElsewhere(PcsLine line, XElement container)
     {
         if (line.Label != "Resource") return false;
         var id = line.Rest.Text.Split(' ')[0];
-        return draft.Find(id) is { } existing && existing.Text("class") == "stonith" && existing.Parent != outer;
+        return draft.Find(id) is { } existing && existing.AttributeText("class") == "stonith"
+            && existing.Parent != container;
     }
 
     /// <summary>Reads the description and attribute sets below a line into <paramref name="owner"/>.</summary>
-    public static void ReadSets(PcsLine parent, XElement owner)
+    public static void ReadAttributeSets(PcsLine parent, XElement owner)
     {
         foreach (var line in parent.Consume("Description")) owner.SetAttributeValue("description", line.Rest.Text);
-        owner.Add(parent.Consume("Attributes", "Options").Select(line => Set(line, "instance_attributes")));
         owner.Add(
-            parent.Consume("Meta Attrs", "Meta Attributes", "Meta options").Select(it => Set(it, "meta_attributes")));
-        owner.Add(parent.Consume("Utilization").Select(line => Set(line, "utilization")));
+            parent.Consume("Attributes", "Options").Select(line => ReadAttributeSet(line, "instance_attributes")));
+        owner.Add(
+            parent.Consume("Meta Attrs", "Meta Attributes", "Meta options")
+                .Select(line => ReadAttributeSet(line, "meta_attributes")));
+        owner.Add(parent.Consume("Utilization").Select(line => ReadAttributeSet(line, "utilization")));
     }
 
     /// <summary>
     /// Reads an attribute set. After the label, the old layout has the pairs, and the new one has the id and the score.
     /// </summary>
-    public static XElement Set(PcsLine line, string kind)
+    public static XElement ReadAttributeSet(PcsLine line, string kind)
     {
-        var (id, pairs) = line.Values();
+        var (id, pairs) = line.ParseNameAndPairs();
         var set = line.Whole.Element(kind, ("id", id?.Text));
-        set.Add(line.Consume("Rule").Select(PcsConfigConstraints.Rule));
-        if (id is null) set.Put(pairs);
+        set.Add(line.Consume("Rule").Select(PcsConfigConstraints.ParseRule));
+        if (id is null) set.SetPairs(pairs);
         else set.WithOptions(pairs);
-        set.Put(line.ConsumePairs());
+        set.SetPairs(line.ConsumePairs());
         return set;
     }
 
@@ -70,13 +75,13 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         var lines = list.Consume(_ => true);
         foreach (var line in list.Rest.Text == "" ? lines : lines.Prepend(list))
         {
-            var (name, pairs) = line.Values(hasId: true);
+            var (name, pairs) = line.ParseNameAndPairs(hasId: true);
             var isBlock = line != list && line.Label != "";
-            if (isBlock && name is not null) pairs.Add(name.With($"id={name.Text}"));
-            var action = isBlock ? line.Whole.With(line.Label) : name;
+            if (isBlock && name is not null) pairs.Add(name.WithText($"id={name.Text}"));
+            var action = isBlock ? line.Whole.WithText(line.Label) : name;
             if (action is null) throw line.Rest.Fault("expected an action");
-            var operation = PcsElements.Operation(action, [.. pairs, .. line.ConsumePairs()]);
-            ReadSets(line, operation);
+            var operation = PcsElements.CreateOperation(action, [.. pairs, .. line.ConsumePairs()]);
+            ReadAttributeSets(line, operation);
             operations.Add(operation);
         }
     }
@@ -84,15 +89,15 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     private static void ReadContainer(PcsLine parent, XElement bundle)
     {
         foreach (var line in parent.Consume("Docker", "Podman", "Rkt", "Network"))
-            bundle.Add(Element(line, line.Label.ToLowerInvariant()));
+            bundle.Add(ReadElement(line, line.Label.ToLowerInvariant()));
         foreach (var list in parent.Consume("Port Mapping"))
-            bundle.Part("network").Add(list.Consume("").Select(line => Element(line, "port-mapping")));
+            bundle.GetOrAddChild("network").Add(list.Consume("").Select(line => ReadElement(line, "port-mapping")));
         foreach (var list in parent.Consume("Storage Mapping"))
-            bundle.Part("storage").Add(list.Consume("").Select(line => Element(line, "storage-mapping")));
+            bundle.GetOrAddChild("storage").Add(list.Consume("").Select(line => ReadElement(line, "storage-mapping")));
 
-        static XElement Element(PcsLine line, string kind)
+        static XElement ReadElement(PcsLine line, string kind)
         {
-            var (name, pairs) = line.Values(hasId: true);
+            var (name, pairs) = line.ParseNameAndPairs(hasId: true);
             if (name is not null) throw line.Rest.Fault("expected NAME=VALUE");
             return line.Whole.Element(kind).WithOptions([.. pairs, .. line.ConsumePairs()]);
         }

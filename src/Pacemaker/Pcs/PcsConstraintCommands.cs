@@ -15,11 +15,12 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         if (words.TakePhrase("remove|delete") || words.TakePhrase("location remove|delete"))
             words.TakeAll(_ => true).Select(id => draft.Get(id, Kinds)).Distinct().Remove();
         else if (words.TakePhrase("order remove|delete"))
-            draft.Section("constraints").Elements("rsc_order").Forget(words.TakeAll(_ => true).Select(it => it.Text));
-        else if (words.TakePhrase("colocation remove|delete")) RemoveColocation(Name(), Name());
+            draft.Section("constraints").Elements("rsc_order")
+                .RemoveReferencesTo(words.TakeAll(_ => true).Select(word => word.Text));
+        else if (words.TakePhrase("colocation remove|delete")) RemoveColocation(ReadName(), ReadName());
         else if (words.TakePhrase("rule add")) AddRule(draft.Get(words.TakeName("a constraint"), "rsc_location"));
         else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), TakeTarget());
-        else if (words.TakePhrase("location")) Location(TakeTarget());
+        else if (words.TakePhrase("location")) ApplyLocationCommand(TakeTarget());
         else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind) AddConstraintOfKind(kind);
         else return false;
 
@@ -31,18 +32,18 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     {
         XElement constraint;
         if (words.Next?.Is("set") == true) constraint = words.ParseSets(kind.Element($"rsc_{kind.Text}"));
-        else if (kind.Is("order")) constraint = Order(kind);
-        else if (kind.Is("ticket")) constraint = Ticket(words.Require("add"));
-        else constraint = Colocation(words.Require("add"));
+        else if (kind.Is("order")) constraint = ParseOrder(kind);
+        else if (kind.Is("ticket")) constraint = ParseTicket(words.Require("add"));
+        else constraint = ParseColocation(words.Require("add"));
 
         if (kind.Is("colocation") && constraint.Attribute("score") is null)
             constraint.SetAttributeValue("score", Infinity);
         draft.AddConstraint(constraint);
     }
 
-    private string Name() => words.TakeName("a name").Text;
+    private string ReadName() => words.TakeName("a name").Text;
 
-    private string? TakeScore() => words.TakeIf(word => CibValue.Score(word.Text) is not null)?.Text;
+    private string? TakeScore() => words.TakeIf(word => CibValue.ParseScore(word.Text) is not null)?.Text;
 
     /// <summary>Reads the resource of a location, or <c>regexp%PATTERN</c>, as an XML attribute and value.</summary>
     private (string Attribute, string Name) TakeTarget() => words.Take("a resource").Text.Split('%', 2) switch
@@ -53,13 +54,13 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 
     private void AddLocation(CibWord id, (string, string) target)
     {
-        var node = Name();
+        var node = ReadName();
         var score = TakeScore();
         var location = id.Element("rsc_location", ("id", id.Text), target, ("node", node), ("score", score));
         draft.AddConstraint(words.ParseOptions(location));
     }
 
-    private void Location((string Attribute, string Name) target)
+    private void ApplyLocationCommand((string Attribute, string Name) target)
     {
         var verb = words.Require("prefers", "avoids", "rule");
         if (verb.Is("rule"))
@@ -75,11 +76,12 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
             // A second score for the same node replaces the first.
             draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "")
                 .Where(each => each.Parent is not null)
-                .Where(each => each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name)
+                .Where(each =>
+                    each.AttributeText(target.Attribute) == target.Name && each.AttributeText("node") == node.Name)
                 .Remove();
             draft.AddConstraint(node.Element(
                 "rsc_location", target, ("node", node.Name),
-                ("score", verb.Is("avoids") ? PcsElements.Negated(score) : score)));
+                ("score", verb.Is("avoids") ? PcsElements.NegateScore(score) : score)));
         }
     }
 
@@ -91,22 +93,24 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         foreach (var pair in options)
             if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
             // Early guides give the name of a node attribute as the score.
-            else if (pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] } && CibValue.Score(pair.Value) is null)
+            else if (pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] }
+                && CibValue.ParseScore(pair.Value) is null)
                 rule.SetAttributeValue("score-attribute", pair.Value);
             else pair.SetOn(pair.Name == "resource-discovery" ? location : rule);
-        if (rule.Text("score") + rule.Text("score-attribute") == "") rule.SetAttributeValue("score", Infinity);
+        if (rule.AttributeText("score") + rule.AttributeText("score-attribute") == "")
+            rule.SetAttributeValue("score", Infinity);
         location.Attributes().Where(each => each.Name.LocalName is "node" or "score").Remove();
         location.Add(rule);
         return location;
     }
 
-    private XElement Order(CibWord place)
+    private XElement ParseOrder(CibWord place)
     {
         var firstAction = words.TakeAction();
-        var first = Name();
+        var first = ReadName();
         words.Require("then");
         var thenAction = words.TakeAction();
-        var then = Name();
+        var then = ReadName();
         return words.ParseOptions(place.Element(
             "rsc_order", ("first-action", firstAction), ("first", first), ("then-action", thenAction), ("then", then)));
     }
@@ -115,37 +119,37 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// Parses a colocation. In pcs 0.9 the word 'with' is optional. If only one side has a role, the other side's role
     /// is Started.
     /// </summary>
-    private XElement Colocation(CibWord place)
+    private XElement ParseColocation(CibWord place)
     {
         var role = words.TakeRole();
-        var name = Name();
+        var name = ReadName();
         words.TakeKeyword("with");
         var otherRole = words.TakeRole();
-        var other = Name();
-        var defaultValue = (role ?? otherRole) is null ? null : "Started";
+        var other = ReadName();
+        var defaultRole = (role ?? otherRole) is null ? null : "Started";
         return words.ParseOptions(place.Element(
-            "rsc_colocation", ("rsc", name), ("rsc-role", role ?? defaultValue), ("with-rsc", other),
-            ("with-rsc-role", otherRole ?? defaultValue), ("score", TakeScore())));
+            "rsc_colocation", ("rsc", name), ("rsc-role", role ?? defaultRole), ("with-rsc", other),
+            ("with-rsc-role", otherRole ?? defaultRole), ("score", TakeScore())));
     }
 
-    private XElement Ticket(CibWord place)
+    private XElement ParseTicket(CibWord place)
     {
-        var ticket = Name();
+        var ticket = ReadName();
         var role = words.TakeRole();
-        var resource = Name();
+        var resource = ReadName();
         return words.ParseOptions(
             place.Element("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
     }
 
     /// <summary>Removes the colocations between two resources, in both directions.</summary>
-    private void RemoveColocation(string one, string other)
+    private void RemoveColocation(string firstId, string secondId)
     {
         draft.Section("constraints").Elements("rsc_colocation").Where(LinksBoth).Remove();
 
         bool LinksBoth(XElement colocation)
         {
-            var sides = (colocation.Text("rsc"), colocation.Text("with-rsc"));
-            return sides == (one, other) || sides == (other, one);
+            var sides = (colocation.AttributeText("rsc"), colocation.AttributeText("with-rsc"));
+            return sides == (firstId, secondId) || sides == (secondId, firstId);
         }
     }
 }

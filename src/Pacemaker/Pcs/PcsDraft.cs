@@ -8,8 +8,8 @@ namespace Ocf.Pacemaker;
 internal sealed class PcsDraft
 {
     private readonly XElement _configuration = CibText.NewConfiguration();
-    private readonly Dictionary<string, XElement> _defined = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, List<XElement>> _locations = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, XElement> _elementsById = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<XElement>> _locationsByResource = new(StringComparer.Ordinal);
     private readonly List<ImportRemark> _remarks = [];
 
     public PcsSetup Setup { get; } = new();
@@ -17,54 +17,55 @@ internal sealed class PcsDraft
     /// <summary>See <see cref="CibText.SkippedChecks"/>.</summary>
     public HashSet<(CibWord Resource, string Check)> SkippedChecks { get; } = [];
 
-    /// <summary>See <see cref="CibText.HasLeftOut"/>.</summary>
+    /// <summary>See <see cref="CibText.HasSkippedCommands"/>.</summary>
     public bool HasLeftOut { get; set; }
 
-    public XElement Section(string name) => _configuration.Part(name);
+    public XElement Section(string name) => _configuration.GetOrAddChild(name);
 
     /// <summary>Records a remark for the user about the line of <paramref name="place"/>.</summary>
-    public void Remark(CibWord place, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact });
+    public void AddRemark(CibWord place, ImportImpact impact, string message) =>
+        _remarks.Add(new ImportRemark(File: "", place.Line, message) { Impact = impact });
 
     /// <summary>Records a remark about something that the text leaves open and the importer has assumed.</summary>
-    public void Assume(CibWord place, ImportImpact impact, string what) =>
-        _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact, IsAssumption = true });
+    public void AddAssumption(CibWord place, ImportImpact impact, string message) =>
+        _remarks.Add(new ImportRemark(File: "", place.Line, message) { Impact = impact, IsAssumption = true });
 
     /// <summary>Returns the element with this id, or null if it does not exist or was deleted.</summary>
     public XElement? Find(string id) =>
-        _defined.GetValueOrDefault(id) is { } found && found.Ancestors().Contains(_configuration) ? found : null;
+        _elementsById.GetValueOrDefault(id) is { } found && found.Ancestors().Contains(_configuration) ? found : null;
 
     /// <summary>Returns the element with this id. Throws if there is none of an acceptable kind.</summary>
     /// <param name="kinds">The element names that are acceptable.</param>
     public XElement Get(CibWord id, params string[] kinds)
     {
         if (Find(id.Text) is { } found && kinds.Contains(found.Name.LocalName)) return found;
-        var wanted = string.Join(" or ", kinds);
-        throw new CibFault(id.Line, id.Column, $"no {wanted} {id.Shown} is defined before this line")
+        var expectedKinds = string.Join(" or ", kinds);
+        throw new CibFault(id.Line, id.Column, $"no {expectedKinds} {id.DisplayText} is defined before this line")
         {
-            Missing = (id.Text, wanted),
+            Missing = (id.Text, expectedKinds),
         };
     }
 
     /// <summary>Adds an element to its parent, registers it under its id, and returns it.</summary>
-    /// <param name="stem">
+    /// <param name="idPrefix">
     /// The basis of the generated id, if the element has none. As in pcs, a number is appended to make it unique.
     /// </param>
-    public XElement Add(XElement parent, XElement element, string stem = "")
+    public XElement Add(XElement parent, XElement element, string idPrefix = "")
     {
         if (element.Attribute("id")?.Value is not { } id)
         {
-            stem = string.Concat(stem.Where(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each)));
-            id = stem;
-            for (var number = 1; Find(id) is not null; number++) id = $"{stem}-{number}";
+            idPrefix = string.Concat(idPrefix.Where(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each)));
+            id = idPrefix;
+            for (var number = 1; Find(id) is not null; number++) id = $"{idPrefix}-{number}";
             element.SetAttributeValue("id", id);
         }
         else if (Find(id) is { } first)
-            throw CibWord.Of(element).Fault($"'{id}' is defined twice, first in line {CibWord.Of(first).Line}");
+            throw CibWord.SourceOf(element)
+                .Fault($"'{id}' is defined twice, first in line {CibWord.SourceOf(first).Line}");
 
-        _defined[id] = element;
+        _elementsById[id] = element;
         parent.Add(element);
-        if (element.Name.LocalName == "rsc_location") LocationsOf(element.Text("rsc")).Add(element);
+        if (element.Name.LocalName == "rsc_location") LocationsOf(element.AttributeText("rsc")).Add(element);
         return element;
     }
 
@@ -73,27 +74,28 @@ internal sealed class PcsDraft
     /// listed under the empty name.
     /// </summary>
     public List<XElement> LocationsOf(string resource) =>
-        _locations.TryGetValue(resource, out var known) ? known : _locations[resource] = [];
+        _locationsByResource.TryGetValue(resource, out var known) ? known : _locationsByResource[resource] = [];
 
     /// <summary>Adds a constraint. If it has no id, one is built from its kind and its main attributes.</summary>
     public XElement AddConstraint(XElement constraint)
     {
-        string[] parts = constraint.Name.LocalName switch
+        string[] idAttributes = constraint.Name.LocalName switch
         {
             "rsc_location" => ["rsc", "rsc-pattern", "node", "score"],
             "rsc_colocation" => ["rsc", "with-rsc", "score"],
             "rsc_order" => ["first", "then", "kind"],
             _ => ["ticket", "rsc", "rsc-role"],
         };
-        var values = parts.Select(part => constraint.Attribute(part)?.Value ?? (part == "kind" ? "mandatory" : null));
-        var stem = string.Join('-', values.OfType<string>().Prepend(constraint.Name.LocalName["rsc_".Length..]));
-        return Add(Section("constraints"), constraint, stem);
+        var values =
+            idAttributes.Select(part => constraint.Attribute(part)?.Value ?? (part == "kind" ? "mandatory" : null));
+        var idPrefix = string.Join('-', values.OfType<string>().Prepend(constraint.Name.LocalName["rsc_".Length..]));
+        return Add(Section("constraints"), constraint, idPrefix);
     }
 
-    public XElement Node(CibWord name) => AssumedNodes.Node(_configuration, name);
+    public XElement GetOrAddNode(CibWord name) => AssumedNodes.GetOrAddNode(_configuration, name);
 
     /// <summary>The set of properties or defaults that pcs changes if a command names none.</summary>
-    public XElement DefaultSet(string section, CibWord place)
+    public XElement GetOrAddDefaultSet(string section, CibWord place)
     {
         var parent = Section(section);
         if (parent.Elements().FirstOrDefault(each => each.Element("rule") is null) is { } existing) return existing;
@@ -107,19 +109,20 @@ internal sealed class PcsDraft
     public CibText Finish(CorosyncFile? corosync)
     {
         var remotes = AssumedNodes.RemotesIn(_configuration);
-        var isPart = Setup.Nodes.Count == 0;
-        if (isPart) _remarks.AddRange(AssumedNodes.AddTo(_configuration, corosync));
-        foreach (var node in Section("nodes").Elements().Where(each => remotes.Contains(each.Text("uname"))))
+        var isPartial = Setup.Nodes.Count == 0;
+        if (isPartial) _remarks.AddRange(AssumedNodes.AddTo(_configuration, corosync));
+        foreach (var node in Section("nodes").Elements().Where(each => remotes.Contains(each.AttributeText("uname"))))
             node.SetAttributeValue("type", "remote");
         CrmLinker.AddIds(_configuration);
         return new CibText(_configuration, _remarks)
         {
-            Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
+            Corosync =
+                Setup.BuildCorosyncFile(Section("nodes").Elements().Where(each => each.AttributeText("type") == "")),
             Sbd = Setup.Sbd,
             Booth = Setup.Booth,
             SkippedChecks = SkippedChecks,
-            IsPart = isPart,
-            HasLeftOut = HasLeftOut,
+            IsPartial = isPartial,
+            HasSkippedCommands = HasLeftOut,
         };
     }
 }

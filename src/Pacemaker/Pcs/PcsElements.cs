@@ -17,28 +17,28 @@ internal static class PcsElements
     /// Stores pairs in an attribute set. As in pcs, a pair replaces an earlier one of the same name, and an empty value
     /// removes it.
     /// </summary>
-    public static void Put(this XElement set, params IEnumerable<CibWord> pairs)
+    public static void SetPairs(this XElement set, params IEnumerable<CibWord> pairs)
     {
         foreach (var pair in pairs)
         {
-            set.Elements("nvpair").Where(each => each.Text("name") == pair.Name).Remove();
+            set.Elements("nvpair").Where(each => each.AttributeText("name") == pair.Name).Remove();
             if (pair.Value != "") set.Add(pair.Element("nvpair", ("name", pair.Name), ("value", pair.Value)));
         }
     }
 
     /// <summary>Stores pairs in the owner's attribute set of this kind. No set is created for an empty list.</summary>
-    public static void PutIn(this XElement owner, string kind, params List<CibWord> pairs)
+    public static void SetPairsIn(this XElement owner, string kind, params List<CibWord> pairs)
     {
-        if (pairs.Count > 0) owner.Part(kind).Put(pairs);
+        if (pairs.Count > 0) owner.GetOrAddChild(kind).SetPairs(pairs);
     }
 
     /// <summary>Builds an <c>op</c> element. A missing interval gets a default, which is marked as a guess.</summary>
-    public static XElement Operation(CibWord action, List<CibWord> pairs)
+    public static XElement CreateOperation(CibWord action, List<CibWord> pairs)
     {
         var operation = action.Element("op", ("name", action.Name));
         foreach (var pair in pairs)
             if (CrmResources.OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
-            else operation.PutIn("instance_attributes", pair);
+            else operation.SetPairsIn("instance_attributes", pair);
         if (operation.Attribute("interval") is not null) return operation;
         var interval = new XAttribute("interval", action.Name == "monitor" ? "60s" : "0s");
         interval.AddAnnotation(CibText.Guess);
@@ -48,9 +48,9 @@ internal static class PcsElements
 
     /// <summary>Builds a <c>fencing-level</c> element.</summary>
     /// <param name="kind">The kind of target: <c>regexp</c>, <c>attrib</c>, or any other word for a node name.</param>
-    public static XElement Level(CibWord index, string kind, string target, IEnumerable<CibWord> devices)
+    public static XElement CreateFencingLevel(CibWord index, string kind, string target, IEnumerable<CibWord> devices)
     {
-        (string, string?)[] named = (kind, target.Split('=', 2)) switch
+        (string, string?)[] targetAttributes = (kind, target.Split('=', 2)) switch
         {
             ("regexp", _) => [("target-pattern", target)],
             ("attrib", [var name, var value]) => [("target-attribute", name), ("target-value", value)],
@@ -58,39 +58,41 @@ internal static class PcsElements
         };
         return index.Element(
             "fencing-level",
-            [.. named, ("index", index.Text), ("devices", string.Join(',', devices.Select(each => each.Text)))]);
+            [.. targetAttributes, ("index", index.Text),
+                ("devices", string.Join(',', devices.Select(each => each.Text)))]);
     }
 
     /// <summary>
     /// Removes the resources from all resource sets, and removes the constraints that name one of them directly or are
     /// left empty.
     /// </summary>
-    public static void Forget(this IEnumerable<XElement> constraints, params IEnumerable<string> resources)
+    public static void RemoveReferencesTo(this IEnumerable<XElement> constraints, params IEnumerable<string> resources)
     {
         var ids = resources.ToHashSet();
-        var references = constraints.SelectMany(ClusterFiles.References).Where(each => ids.Contains(each.Value));
+        var references =
+            constraints.SelectMany(ClusterFiles.GetResourceReferences).Where(each => ids.Contains(each.Value));
         foreach (var reference in references.ToList())
         {
             // Remove the element that has the reference, and then each ancestor that is left empty.
             var element = reference.Parent;
-            while (element is { Name.LocalName: not "constraints", Parent: { } outer })
+            while (element is { Name.LocalName: not "constraints", Parent: { } parent })
             {
                 element.Remove();
-                element = outer.HasElements ? null : outer;
+                element = parent.HasElements ? null : parent;
             }
         }
     }
 
-    public static string Negated(string score) => score is ['-', .. var rest] ? rest : "-" + score.TrimStart('+');
+    public static string NegateScore(string score) => score is ['-', .. var rest] ? rest : "-" + score.TrimStart('+');
 
     /// <summary>Consumes a role and returns it capitalized. Returns null if the next word is not a role.</summary>
     public static string? TakeRole(this CibStatement words) =>
-        words.TakeIf(word => CibValue.RoleOf(word.Text) is not null) is { Text: var role }
+        words.TakeIf(word => CibValue.ParseRole(word.Text) is not null) is { Text: var role }
             ? char.ToUpperInvariant(role[0]) + role[1..].ToLowerInvariant()
             : null;
 
-    public static string TakeAction(this CibStatement words, string otherwise = "start") =>
-        words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? otherwise;
+    public static string TakeAction(this CibStatement words, string defaultAction = "start") =>
+        words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? defaultAction;
 
     /// <summary>
     /// Parses <c>set RESOURCE... [OPTION...] ... [setoptions OPTION...]</c> into the constraint, and returns it.
@@ -100,16 +102,18 @@ internal static class PcsElements
         while (words.TakeKeyword("set") is { } keyword)
         {
             var set = keyword.Element("resource_set");
-            var members = words.TakeAll(it => !it.Is("set", "setoptions"));
+            var members = words.TakeAll(word => !word.Is("set", "setoptions"));
             if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
             // Without options pcs prints no 'setoptions', so the id of the constraint follows that of its last set.
-            if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } own] && words.Next is null)
+            if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } constraintId]
+                && words.Next is null)
             {
-                own.SetOn(constraint);
+                constraintId.SetOn(constraint);
                 members.RemoveAt(members.Count - 1);
             }
 
-            set.Add(members.Where(each => !each.IsPair).Select(it => it.Element("resource_ref", ("id", it.Text))));
+            set.Add(
+                members.Where(each => !each.IsPair).Select(word => word.Element("resource_ref", ("id", word.Text))));
             constraint.Add(set.WithOptions(members.Where(each => each.IsPair)));
         }
 

@@ -10,14 +10,14 @@ internal sealed class PcsFlags
     public static readonly string[] Quorum =
         ["--wait_for_all", "--auto_tie_breaker", "--last_man_standing", "--last_man_standing_window"];
 
-    private static readonly string[] WithValue =
+    private static readonly string[] FlagsWithValue =
     [
         "-f", "-u", "-p", "--group", "--before", "--after", "--name", "--node", "--request-timeout", "--corosync_conf",
         "--encryption", "--rrpmode", "--addr0", "--addr1", "--watchdog", "--device", .. Totem, .. Quorum,
     ];
 
     /// <summary>The flags that do not affect the resulting configuration.</summary>
-    private static readonly string[] Harmless =
+    private static readonly string[] IgnoredFlags =
     [
         "-f", "-u", "-p", "--force", "--yes", "--wait", "--debug", "--start", "--enable", "--local", "--future",
         "--request-timeout", "--corosync_conf", "--encryption", "--agent-validation", "--skip-offline", "--safe",
@@ -25,30 +25,30 @@ internal sealed class PcsFlags
     ];
 
     /// <summary>The flags that have not been consumed yet.</summary>
-    public List<CibWord> Rest { get; } = [];
+    public List<CibWord> Unconsumed { get; } = [];
 
     /// <summary>Separates positional words from flags. Flags that do not affect the result are dropped.</summary>
-    public static (List<CibWord> Words, PcsFlags Flags) Split(List<CibWord> all)
+    public static (List<CibWord> Words, PcsFlags Flags) Split(List<CibWord> allWords)
     {
         var words = new List<CibWord>();
         var flags = new PcsFlags();
-        for (var i = 0; i < all.Count; i++)
+        for (var i = 0; i < allWords.Count; i++)
         {
-            var word = all[i];
-            if (word.Is("--")) return ([.. words, .. all.Skip(i + 1)], flags);
-            if (word.Is(WithValue) && i + 1 < all.Count)
+            var word = allWords[i];
+            if (word.Is("--")) return ([.. words, .. allWords.Skip(i + 1)], flags);
+            if (word.Is(FlagsWithValue) && i + 1 < allWords.Count)
             {
                 i++;
-                word = word.With($"{word.Text}={all[i].Text}");
+                word = word.WithText($"{word.Text}={allWords[i].Text}");
             }
 
             // A negative score begins with a dash too.
-            var isPositional = i == 0 || word.Text is not ['-', ..] || CibValue.Score(word.Text) is not null;
+            var isPositional = i == 0 || word.Text is not ['-', ..] || CibValue.ParseScore(word.Text) is not null;
             // In pcs 0.9 these two flags take the pairs that follow, like the keywords of later versions.
             if (word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..])
-                words.Add(word.From("--".Length));
+                words.Add(word.Slice("--".Length));
             else if (isPositional) words.Add(word);
-            else if (!Harmless.Contains(word.Name)) flags.Rest.Add(word);
+            else if (!IgnoredFlags.Contains(word.Name)) flags.Unconsumed.Add(word);
         }
 
         return (words, flags);
@@ -58,18 +58,18 @@ internal sealed class PcsFlags
     /// Removes a flag and returns its value, or the flag itself if it has no value. Returns null if the flag was not
     /// given.
     /// </summary>
-    public CibWord? Take(string name)
+    public CibWord? Consume(string name)
     {
-        if (Rest.Find(each => each.Name == name) is not { } flag) return null;
-        Rest.Remove(flag);
-        return flag.With(flag.Value);
+        if (Unconsumed.Find(each => each.Name == name) is not { } flag) return null;
+        Unconsumed.Remove(flag);
+        return flag.WithText(flag.Value);
     }
 
     /// <summary>Removes the named flags, and returns them as name-value pairs without the leading dashes.</summary>
-    public List<CibWord> TakePairs(params string[] names)
+    public List<CibWord> ConsumePairs(params string[] names)
     {
-        var taken = Rest.FindAll(each => names.Contains(each.Name));
-        Rest.RemoveAll(taken.Contains);
-        return taken.ConvertAll(each => each.From("--".Length));
+        var matching = Unconsumed.FindAll(each => names.Contains(each.Name));
+        Unconsumed.RemoveAll(matching.Contains);
+        return matching.ConvertAll(each => each.Slice("--".Length));
     }
 }

@@ -9,10 +9,10 @@ internal sealed partial class PcsLine
 
     private PcsLine(CibWord whole)
     {
-        var match = Labelled().Match(whole.Text);
+        var match = LabelPattern().Match(whole.Text);
         Whole = whole;
         Label = match.Groups[1].Value;
-        Rest = whole.From(match.Length);
+        Rest = whole.Slice(match.Length);
     }
 
     /// <summary>The whole line, with its label. Its column is the line's indentation.</summary>
@@ -31,36 +31,38 @@ internal sealed partial class PcsLine
 
     /// <summary>Builds the tree of lines from their indentation, and returns the headings of the sections.</summary>
     /// <param name="isHeading">Whether a line begins a section, however it is indented.</param>
-    /// <param name="assume">Called where a wrapped line could be joined in two ways.</param>
-    public static List<PcsLine> Parse(string text, Func<PcsLine, bool> isHeading, Action<CibWord, string> assume)
+    /// <param name="reportAssumption">Called where a wrapped line could be joined in two ways.</param>
+    public static List<PcsLine> Parse(
+        string text, Func<PcsLine, bool> isHeading, Action<CibWord, string> reportAssumption)
     {
         var sections = new List<PcsLine>();
         // The most recent line and its ancestors, with the heading at the bottom.
-        var open = new Stack<PcsLine>();
-        foreach (var line in PcsWrapping.Join(text, assume).Select(each => new PcsLine(each)))
+        var ancestors = new Stack<PcsLine>();
+        foreach (var line in PcsWrapping.Join(text, reportAssumption).Select(each => new PcsLine(each)))
         {
             // The output of 'pcs resource config' has no heading.
             var isResource = line.Label is "Group" or "Clone" or "Master" or "Bundle"
                 || (line.Label == "Resource" && line.Rest.Text.Contains("(class=", StringComparison.Ordinal));
-            if (isHeading(line)) Begin(line);
+            if (isHeading(line)) BeginSection(line);
             else
             {
-                if (open.Count == 0 || (isResource && sections[^1].Label is not ("Resources" or "Stonith Devices")))
-                    Begin(new PcsLine(line.Whole.With("Resources:")));
-                while (open.Count > 1 && open.Peek().Whole.Column >= line.Whole.Column) open.Pop();
-                if (open.Count > MaxDepth) throw line.Whole.Fault($"lines may be nested {MaxDepth} deep");
-                open.Peek().Children.Add(line);
-                open.Push(line);
+                if (ancestors.Count == 0
+                    || (isResource && sections[^1].Label is not ("Resources" or "Stonith Devices")))
+                    BeginSection(new PcsLine(line.Whole.WithText("Resources:")));
+                while (ancestors.Count > 1 && ancestors.Peek().Whole.Column >= line.Whole.Column) ancestors.Pop();
+                if (ancestors.Count > MaxDepth) throw line.Whole.Fault($"lines may be nested {MaxDepth} deep");
+                ancestors.Peek().Children.Add(line);
+                ancestors.Push(line);
             }
         }
 
         return sections;
 
-        void Begin(PcsLine heading)
+        void BeginSection(PcsLine heading)
         {
             sections.Add(heading);
-            open.Clear();
-            open.Push(heading);
+            ancestors.Clear();
+            ancestors.Push(heading);
         }
     }
 
@@ -70,27 +72,27 @@ internal sealed partial class PcsLine
     /// </summary>
     public List<PcsLine> Consume(params string[] labels) => Consume(child => labels.Contains(child.Label));
 
-    public List<PcsLine> Consume(Predicate<PcsLine> fits)
+    public List<PcsLine> Consume(Predicate<PcsLine> predicate)
     {
-        var taken = Children.FindAll(child => !child.IsRead && fits(child));
-        taken.ForEach(child => child.IsRead = true);
-        return taken;
+        var consumed = Children.FindAll(child => !child.IsRead && predicate(child));
+        consumed.ForEach(child => child.IsRead = true);
+        return consumed;
     }
 
     /// <summary>
     /// Splits the text after the label into words. Notes such as <c>(score:50)</c> and <c>(id: x)</c> become pairs.
     /// </summary>
-    public CibStatement Words()
+    public CibStatement SplitWords()
     {
-        List<CibWord> words = [Whole.With(Label)];
-        foreach (Match match in Word().Matches(Rest.Text))
+        List<CibWord> words = [Whole.WithText(Label)];
+        foreach (Match match in WordPattern().Matches(Rest.Text))
         {
             var name = match.Groups["name"];
             var value = match.Groups["value"].Value;
             if (value is "expired" or "Options:") continue;
-            var start = Rest.From(match.Index);
-            if (name.Success) words.Add(start.With($"{name}={value}"));
-            else words.Add(start.With(value == "non-symmetrical" ? "symmetrical=false" : value));
+            var start = Rest.Slice(match.Index);
+            if (name.Success) words.Add(start.WithText($"{name}={value}"));
+            else words.Add(start.WithText(value == "non-symmetrical" ? "symmetrical=false" : value));
         }
 
         return new CibStatement(words);
@@ -98,32 +100,32 @@ internal sealed partial class PcsLine
 
     /// <summary>Reads <c>[NAME] PAIR... [(ID)]</c>.</summary>
     /// <param name="hasId">Whether a last word in parentheses is an id, and not the end of a value.</param>
-    public (CibWord? Name, List<CibWord> Pairs) Values(bool hasId = false)
+    public (CibWord? Name, List<CibWord> Pairs) ParseNameAndPairs(bool hasId = false)
     {
-        var id = hasId ? LastId().Match(Rest.Text) : Match.Empty;
+        var id = hasId ? TrailingIdPattern().Match(Rest.Text) : Match.Empty;
         var text = id.Success ? Rest.Text[..id.Index] : Rest.Text;
-        var name = LeadingName().Match(text);
+        var name = LeadingNamePattern().Match(text);
         var pairs = new List<CibWord>();
         var end = name.Length;
-        for (var pair = Pair().Match(text, end); pair.Success; pair = pair.NextMatch())
+        for (var pair = PairPattern().Match(text, end); pair.Success; pair = pair.NextMatch())
         {
-            pairs.Add(Rest.From(pair.Index).With($"{pair.Groups["name"]}={pair.Groups["value"]}"));
+            pairs.Add(Rest.Slice(pair.Index).WithText($"{pair.Groups["name"]}={pair.Groups["value"]}"));
             end = pair.Index + pair.Length;
         }
 
-        if (end < text.Length) throw Rest.From(end).Fault("expected NAME=VALUE");
-        if (id.Success) pairs.Add(Rest.With($"id={id.Groups[1]}"));
-        return (name.Success ? Rest.With(name.Value.Trim()) : null, pairs);
+        if (end < text.Length) throw Rest.Slice(end).Fault("expected NAME=VALUE");
+        if (id.Success) pairs.Add(Rest.WithText($"id={id.Groups[1]}"));
+        return (name.Success ? Rest.WithText(name.Value.Trim()) : null, pairs);
     }
 
     /// <summary>Consumes the child lines that consist of pairs, and returns the pairs.</summary>
     public List<CibWord> ConsumePairs()
     {
         var pairs = new List<CibWord>();
-        foreach (var line in Consume(child => child.Label == "" && Pair().IsMatch(child.Rest.Text)))
+        foreach (var line in Consume(child => child.Label == "" && PairPattern().IsMatch(child.Rest.Text)))
         {
-            var withoutId = new PcsLine(line.Whole.With(PairId().Replace(line.Whole.Text, "")));
-            pairs.AddRange(withoutId.Values().Pairs);
+            var withoutId = new PcsLine(line.Whole.WithText(PairIdPattern().Replace(line.Whole.Text, "")));
+            pairs.AddRange(withoutId.ParseNameAndPairs().Pairs);
             pairs.AddRange(line.ConsumePairs());
         }
 
@@ -133,7 +135,7 @@ internal sealed partial class PcsLine
     /// <summary>Consumes the child lines that are <c>name: value</c> or pairs, and returns them all as pairs.</summary>
     public List<CibWord> ConsumeSettings()
     {
-        var settings = Consume(IsSetting).Select(child => child.Whole.With($"{child.Label}={child.Rest.Text}"));
+        var settings = Consume(IsSetting).Select(child => child.Whole.WithText($"{child.Label}={child.Rest.Text}"));
         return [.. settings, .. ConsumePairs()];
 
         static bool IsSetting(PcsLine line) =>
@@ -145,7 +147,7 @@ internal sealed partial class PcsLine
     /// <c>(regexp)</c>, but no other note in parentheses.
     /// </summary>
     [GeneratedRegex(@"^([\w./-]+(?: [A-Za-z]+){0,2}(?: \((?:regexp|attribute|node)\))?)(?: \([a-z ]+\))?:(?:\s+|$)")]
-    private static partial Regex Labelled();
+    private static partial Regex LabelPattern();
 
     /// <summary>Matches a note <c>(NAME:VALUE)</c>, a quoted text, or a word, possibly in parentheses.</summary>
     [GeneratedRegex(
@@ -154,17 +156,17 @@ internal sealed partial class PcsLine
         | \(?(?<value>[^\s()]+)\)?(?=\s|$) | (?<value>\S+)
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 
     /// <summary>Matches <c>(ID)</c> or <c>(id: ID)</c> at the end of a line.</summary>
     [GeneratedRegex(@"(?:^|\s)\((?:id: ?)?([^\s()]+)\)$")]
-    private static partial Regex LastId();
+    private static partial Regex TrailingIdPattern();
 
     [GeneratedRegex(@" \(id: [^\s()]+\)$")]
-    private static partial Regex PairId();
+    private static partial Regex PairIdPattern();
 
     [GeneratedRegex(@"^[^\s=""]+(\s+|$)")]
-    private static partial Regex LeadingName();
+    private static partial Regex LeadingNamePattern();
 
     /// <summary>Early versions do not quote a value with blanks, so a value ends where the next pair begins.</summary>
     [GeneratedRegex(
@@ -173,5 +175,5 @@ internal sealed partial class PcsLine
         (\s+(?=[\w.\#-]+=) | \s*$)
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Pair();
+    private static partial Regex PairPattern();
 }

@@ -7,9 +7,9 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
-    private const string Meta = "meta_attributes";
+    private const string MetaAttributes = "meta_attributes";
 
-    private static readonly string[] Kinds = ["primitive", "group", "clone", "master", "bundle"];
+    private static readonly string[] ResourceKinds = ["primitive", "group", "clone", "master", "bundle"];
     private static readonly string[] Keywords = ["op", "meta", "clone", "promotable", "master", "group", "bundle"];
 
     /// <summary>
@@ -25,21 +25,25 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     public bool Apply(bool isDevice)
     {
         if (words.TakePhrase("create")) Create(words.TakeName("an id"), words.TakeName("an agent"), isDevice);
-        else if (words.TakePhrase("update")) Update(TakeResource(Kinds));
-        else if (words.TakePhrase("meta")) TakeResource(Kinds).PutIn(Meta, words.TakePairs());
-        else if (words.TakePhrase("utilization")) TakeResource("primitive").PutIn("utilization", words.TakePairs());
-        else if (words.TakePhrase("op add")) TakeResource("primitive").Part("operations").Add(TakeOperations());
+        else if (words.TakePhrase("update")) Update(TakeResource(ResourceKinds));
+        else if (words.TakePhrase("meta")) TakeResource(ResourceKinds).SetPairsIn(MetaAttributes, words.TakePairs());
+        else if (words.TakePhrase("utilization"))
+            TakeResource("primitive").SetPairsIn("utilization", words.TakePairs());
+        else if (words.TakePhrase("op add"))
+            TakeResource("primitive").GetOrAddChild("operations").Add(TakeOperations());
         else if (words.TakePhrase("op remove|delete")) RemoveOperation(TakeResource("primitive"));
         else if (words.TakePhrase("enable")) SetMeta("target-role=");
         else if (words.TakePhrase("disable")) SetMeta("target-role=Stopped");
         else if (words.TakePhrase("manage")) SetMeta("is-managed=");
         else if (words.TakePhrase("unmanage")) SetMeta("is-managed=false");
-        else if (words.TakePhrase("delete|remove")) TakeResources(Kinds).ForEach(Delete);
-        else if (words.TakePhrase("group add")) Group(words.TakeName("a group"), TakeResources("primitive"));
+        else if (words.TakePhrase("delete|remove")) TakeResources(ResourceKinds).ForEach(Delete);
+        else if (words.TakePhrase("group add")) AddToGroup(words.TakeName("a group"), TakeResources("primitive"));
         else if (words.TakePhrase("group remove|delete") || words.TakePhrase("ungroup")) Ungroup();
-        else if (words.TakePhrase("bundle create")) Bundle();
-        else if (words.TakePhrase("ban")) Ban(TakeResource(Kinds).Text("id"), words.TakeName("a node"));
-        else if (words.TakePhrase("clear")) Clear(TakeResource(Kinds).Text("id"), words.TakeIf(_ => true));
+        else if (words.TakePhrase("bundle create")) CreateBundle();
+        else if (words.TakePhrase("ban"))
+            Ban(TakeResource(ResourceKinds).AttributeText("id"), words.TakeName("a node"));
+        else if (words.TakePhrase("clear"))
+            ClearBan(TakeResource(ResourceKinds).AttributeText("id"), words.TakeIf(_ => true));
         else if (words.TakeKeyword("clone", "promotable", "master") is { } kind)
         {
             var first = words.TakeName("a resource");
@@ -59,21 +63,22 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var primitive = id.Element("primitive", ("id", id.Text));
         var clone = default(XElement);
         var bundle = default(XElement);
-        CrmResources.SetAgent(primitive, agent.With(GetImpliedPrefix(agent.Text, isDevice) + agent.Text));
-        primitive.PutIn("instance_attributes", words.TakePairs());
-        var group = flags.Take("--group");
+        CrmResources.SetAgent(primitive, agent.WithText(GetImpliedPrefix(agent.Text, isDevice) + agent.Text));
+        primitive.SetPairsIn("instance_attributes", words.TakePairs());
+        var group = flags.Consume("--group");
         while (words.TakeKeyword(Keywords) is { } keyword)
-            if (keyword.Is("op")) primitive.Part("operations").Add(TakeOperations());
-            else if (keyword.Is("meta")) primitive.PutIn(Meta, words.TakePairs());
+            if (keyword.Is("op")) primitive.GetOrAddChild("operations").Add(TakeOperations());
+            else if (keyword.Is("meta")) primitive.SetPairsIn(MetaAttributes, words.TakePairs());
             else if (keyword.Is("group")) group = words.TakeName("a group");
             else if (keyword.Is("bundle")) bundle = TakeResource("bundle");
             else clone = TakeClone(keyword, TakeId());
-        if (flags.Take("--disabled") is { } flag) (clone ?? primitive).PutIn(Meta, flag.With("target-role=Stopped"));
+        if (flags.Consume("--disabled") is { } flag)
+            (clone ?? primitive).SetPairsIn(MetaAttributes, flag.WithText("target-role=Stopped"));
         draft.Add(bundle ?? Resources, primitive);
         try
         {
-            if (clone is not null) Wrap(primitive, clone);
-            if (group is not null) Group(group, [primitive]);
+            if (clone is not null) WrapInClone(primitive, clone);
+            if (group is not null) AddToGroup(group, [primitive]);
         }
         catch (CibFault)
         {
@@ -81,7 +86,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             throw;
         }
 
-        Complete(primitive, id, hasDefaults: flags.Take("--no-default-ops") is null && !isDevice);
+        AddDefaultMonitor(primitive, id, usesDefaultOperations: flags.Consume("--no-default-ops") is null && !isDevice);
         return primitive;
     }
 
@@ -97,15 +102,15 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// Adds a default monitor if the command has none, and records the assumption. pcs would ask the agent for the
     /// missing operations, but no agent is run here.
     /// </summary>
-    private void Complete(XElement primitive, CibWord id, bool hasDefaults)
+    private void AddDefaultMonitor(XElement primitive, CibWord id, bool usesDefaultOperations)
     {
-        var operations = primitive.Part("operations");
-        var lacksMonitor = operations.Elements().All(each => each.Text("name") != "monitor");
+        var operations = primitive.GetOrAddChild("operations");
+        var lacksMonitor = operations.Elements().All(each => each.AttributeText("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
-        if (!hasDefaults) return;
+        if (!usesDefaultOperations) return;
         // The assumption is reported only for the first resource.
         if (draft.SkippedChecks.Count == 0)
-            draft.Assume(
+            draft.AddAssumption(
                 id, ImportImpact.Operation,
                 "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
                 + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
@@ -117,18 +122,19 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
 
     private void Update(XElement resource)
     {
-        resource.PutIn(resource.Name == "primitive" ? "instance_attributes" : Meta, words.TakePairs());
+        resource.SetPairsIn(resource.Name == "primitive" ? "instance_attributes" : MetaAttributes, words.TakePairs());
         var previous = resource.Elements("operations").Elements().ToList();
         while (words.TakeKeyword("op", "meta") is { } keyword)
-            if (keyword.Is("meta")) resource.PutIn(Meta, words.TakePairs());
+            if (keyword.Is("meta")) resource.SetPairsIn(MetaAttributes, words.TakePairs());
             else
-                foreach (var next in TakeOperations())
+                foreach (var operation in TakeOperations())
                 {
                     // The operation replaces the first existing one with the same name and role.
                     previous.Where(each => each.Parent is not null)
-                        .Where(each => Has(each, "name", next.Text("name")) && Has(each, "role", next.Text("role")))
+                        .Where(each => HasValue(each, "name", operation.AttributeText("name"))
+                            && HasValue(each, "role", operation.AttributeText("role")))
                         .Take(1).Remove();
-                    resource.Part("operations").Add(next);
+                    resource.GetOrAddChild("operations").Add(operation);
                 }
     }
 
@@ -136,8 +142,9 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         var action = words.TakeName("an action");
         var pairs = words.TakePairs();
-        var found = primitive.Part("operations").Elements()
-            .Where(each => each.Text("name") == action.Text && pairs.All(it => Has(each, it.Name, it.Value)));
+        var found = primitive.GetOrAddChild("operations").Elements()
+            .Where(each =>
+                each.AttributeText("name") == action.Text && pairs.All(pair => HasValue(each, pair.Name, pair.Value)));
         if (!found.Any())
             throw action.Fault($"the resource has no such operation{DescribeMonitors(primitive)}");
         found.Remove();
@@ -146,10 +153,11 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     private static string DescribeMonitors(XElement primitive)
     {
         var monitors =
-            from each in primitive.Part("operations").Elements()
-            where each.Text("name") == "monitor" && CibValue.Timeout(each.Text("interval")) is not null
-            let role = each.Text("role")
-            select $"interval={each.Text("interval")}{(role == "" ? "" : $" role={role}")}";
+            from each in primitive.GetOrAddChild("operations").Elements()
+            where each.AttributeText("name") == "monitor"
+                && CibValue.ParseTimeout(each.AttributeText("interval")) is not null
+            let role = each.AttributeText("role")
+            select $"interval={each.AttributeText("interval")}{(role == "" ? "" : $" role={role}")}";
         return monitors.Any() ? $"; its monitors are {string.Join(", ", monitors)}" : "";
     }
 
@@ -157,12 +165,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// Whether an attribute of the operation has this value. As in pcs, times are compared by their length, and a
     /// role's old name equals its new one.
     /// </summary>
-    private static bool Has(XElement operation, string name, string value)
+    private static bool HasValue(XElement operation, string name, string value)
     {
-        var actual = operation.Text(name);
+        var actual = operation.AttributeText(name);
         if (actual == value) return true;
-        if (name is "interval" or "timeout") return CibValue.Time(value) is { } time && time == CibValue.Time(actual);
-        return name == "role" && CibValue.RoleOf(value) is { } role && role == CibValue.RoleOf(actual);
+        if (name is "interval" or "timeout")
+            return CibValue.ParseDuration(value) is { } time && time == CibValue.ParseDuration(actual);
+        return name == "role" && CibValue.ParseRole(value) is { } role && role == CibValue.ParseRole(actual);
     }
 
     /// <summary>
@@ -171,13 +180,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// </summary>
     private void SetMeta(string setting)
     {
-        var pair = words.Keyword.With(setting);
-        foreach (var resource in TakeResources(Kinds))
+        var pair = words.Keyword.WithText(setting);
+        foreach (var resource in TakeResources(ResourceKinds))
         {
             var related = resource.AncestorsAndSelf().Concat(resource.Descendants()).Where(each =>
                 each == resource || pair.Name == "is-managed" || Wraps(each, resource) || Wraps(resource, each));
-            if (pair.Value != "") resource.PutIn(Meta, pair);
-            else related.Elements(Meta).ToList().ForEach(set => set.Put(pair));
+            if (pair.Value != "") resource.SetPairsIn(MetaAttributes, pair);
+            else related.Elements(MetaAttributes).ToList().ForEach(set => set.SetPairs(pair));
         }
 
         static bool Wraps(XElement outer, XElement inner) => inner.Parent == outer && outer.Name != "group";
@@ -186,51 +195,52 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// <summary>Deletes a resource, its constraints, and any group or clone that it leaves empty.</summary>
     private void Delete(XElement resource)
     {
-        draft.Section("constraints").Elements().Forget(resource.DescendantsAndSelf().Select(each => each.Text("id")));
+        draft.Section("constraints").Elements()
+            .RemoveReferencesTo(resource.DescendantsAndSelf().Select(each => each.AttributeText("id")));
         Move(resource, _ => { });
     }
 
     /// <summary>
-    /// Removes a resource from its parent, and passes it to <paramref name="put"/>. A group or clone that is left empty
-    /// is deleted.
+    /// Removes a resource from its parent, and passes it to <paramref name="insert"/>. A group or clone that is left
+    /// empty is deleted.
     /// </summary>
-    private void Move(XElement resource, Action<XElement> put)
+    private void Move(XElement resource, Action<XElement> insert)
     {
         if (resource.Parent is not { } outer) return;
         resource.Remove();
-        put(resource);
+        insert(resource);
         if (outer.Name.LocalName is "group" or "clone" or "master"
-            && !outer.Elements().Any(each => Kinds.Contains(each.Name.LocalName)))
+            && !outer.Elements().Any(each => ResourceKinds.Contains(each.Name.LocalName)))
             Delete(outer);
     }
 
-    private void Group(CibWord id, List<XElement> members)
+    private void AddToGroup(CibWord id, List<XElement> members)
     {
-        var before = Neighbour("before");
-        var after = Neighbour("after");
+        var before = ReadNeighbour("before");
+        var after = ReadNeighbour("after");
         if (members is [] || members.Exists(each => each.Parent?.Name.LocalName is not ("resources" or "group")))
             throw id.Fault("a group needs primitives that are in no clone or bundle");
         var group = draft.Find(id.Text) is null
             ? draft.Add(Resources, id.Element("group", ("id", id.Text)))
             : draft.Get(id, "group");
-        Action<XElement> put = group.Add;
-        if (before is not null) put = before.AddBeforeSelf;
+        Action<XElement> insert = group.Add;
+        if (before is not null) insert = before.AddBeforeSelf;
         else if (after is not null)
         {
             // Each member is inserted directly after the neighbour, so the last one must be inserted first.
             members.Reverse();
-            put = after.AddAfterSelf;
+            insert = after.AddAfterSelf;
         }
 
-        foreach (var member in members) Move(member, put);
+        foreach (var member in members) Move(member, insert);
 
         // Reads 'before ID' or 'after ID', as words or as a flag. Returns null if the command has neither form.
-        XElement? Neighbour(string side)
+        XElement? ReadNeighbour(string side)
         {
-            var name = words.TakePhrase(side) ? words.TakeName("a resource") : flags.Take($"--{side}");
+            var name = words.TakePhrase(side) ? words.TakeName("a resource") : flags.Consume($"--{side}");
             if (name is null) return null;
             var found = draft.Get(name, "primitive");
-            var isOtherMember = found.Parent?.Text("id") == id.Text && !members.Contains(found);
+            var isOtherMember = found.Parent?.AttributeText("id") == id.Text && !members.Contains(found);
             return isOtherMember ? found : throw id.Fault($"'{side}' must name another member of this group");
         }
     }
@@ -240,68 +250,73 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var group = TakeResource("group");
         var named = TakeResources("primitive");
         if (named.Find(each => each.Parent != group) is { } other)
-            throw words.Keyword.Fault($"'{other.Text("id")}' is no member of '{group.Text("id")}'");
+            throw words.Keyword.Fault($"'{other.AttributeText("id")}' is no member of '{group.AttributeText("id")}'");
         foreach (var member in named is [] ? [.. group.Elements("primitive")] : named) Move(member, Resources.Add);
     }
 
     private XElement TakeClone(CibWord kind, CibWord? id)
     {
         var clone = kind.Element(kind.Is("master") ? "master" : "clone", ("id", id?.Text));
-        do clone.PutIn(Meta, words.TakePairs());
+        do clone.SetPairsIn(MetaAttributes, words.TakePairs());
         while (words.TakePhrase("meta"));
-        if (kind.Is("promotable")) clone.PutIn(Meta, kind.With("promotable=true"));
+        if (kind.Is("promotable")) clone.SetPairsIn(MetaAttributes, kind.WithText("promotable=true"));
         return clone;
     }
 
-    private void Wrap(XElement inner, XElement clone)
+    private void WrapInClone(XElement inner, XElement clone)
     {
         if (inner.Ancestors().Any(each => each.Name.LocalName is "clone" or "master" or "bundle"))
-            throw words.Keyword.Fault($"'{inner.Text("id")}' is part of a clone or bundle already");
-        draft.Add(Resources, clone, $"{inner.Text("id")}-{clone.Name}");
+            throw words.Keyword.Fault($"'{inner.AttributeText("id")}' is part of a clone or bundle already");
+        draft.Add(Resources, clone, $"{inner.AttributeText("id")}-{clone.Name}");
         Move(inner, clone.AddFirst);
     }
 
     /// <summary>Clones an existing resource. As in pcs, its constraints move to the clone.</summary>
     private void Clone(XElement inner, XElement clone)
     {
-        Wrap(inner, clone);
-        foreach (var named in draft.Section("constraints").Elements().SelectMany(ClusterFiles.References))
-            if (named.Value == inner.Text("id")) named.Value = clone.Text("id");
-        draft.LocationsOf(clone.Text("id")).AddRange(draft.LocationsOf(inner.Text("id")));
+        WrapInClone(inner, clone);
+        foreach (var reference in draft.Section("constraints").Elements()
+            .SelectMany(ClusterFiles.GetResourceReferences))
+            if (reference.Value == inner.AttributeText("id")) reference.Value = clone.AttributeText("id");
+        draft.LocationsOf(clone.AttributeText("id")).AddRange(draft.LocationsOf(inner.AttributeText("id")));
     }
 
-    private void Bundle()
+    private void CreateBundle()
     {
-        var bundle = words.Begin("bundle");
+        var bundle = words.BeginElement("bundle");
         while (words.TakeKeyword("container", "network", "port-map", "storage-map", "meta") is { } part)
-            if (part.Is("meta")) bundle.PutIn(Meta, words.TakePairs());
-            else if (part.Is("network")) words.ParseOptions(bundle.Part("network"));
+            if (part.Is("meta")) bundle.SetPairsIn(MetaAttributes, words.TakePairs());
+            else if (part.Is("network")) words.ParseOptions(bundle.GetOrAddChild("network"));
             else if (part.Is("container"))
-                words.ParseOptions(bundle.Part(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
-            else if (part.Is("port-map")) bundle.Part("network").Add(words.ParseOptions(part.Element("port-mapping")));
-            else bundle.Part("storage").Add(words.ParseOptions(part.Element("storage-mapping")));
-        if (flags.Take("--disabled") is { } flag) bundle.PutIn(Meta, flag.With("target-role=Stopped"));
+                words.ParseOptions(
+                    bundle.GetOrAddChild(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
+            else if (part.Is("port-map"))
+                bundle.GetOrAddChild("network").Add(words.ParseOptions(part.Element("port-mapping")));
+            else bundle.GetOrAddChild("storage").Add(words.ParseOptions(part.Element("storage-mapping")));
+        if (flags.Consume("--disabled") is { } flag)
+            bundle.SetPairsIn(MetaAttributes, flag.WithText("target-role=Stopped"));
         draft.Add(Resources, bundle);
     }
 
     private void Ban(string id, CibWord node)
     {
-        var promotedFlag = flags.Take("--promoted") ?? flags.Take("--master");
+        var promotedFlag = flags.Consume("--promoted") ?? flags.Consume("--master");
         draft.AddConstraint(node.Element(
             "rsc_location", ("id", $"cli-ban-{id}-on-{node.Text}"), ("rsc", id), ("node", node.Text),
             ("score", "-INFINITY"), ("role", promotedFlag is null ? "Started" : "Promoted")));
     }
 
     /// <summary>Removes the resource's ban from a node, or from all nodes if none is given.</summary>
-    private void Clear(string id, CibWord? node) => draft.Section("constraints").Elements()
-        .Where(each => each.Text("id") == $"cli-ban-{id}-on-{node?.Text ?? each.Text("node")}").Remove();
+    private void ClearBan(string id, CibWord? node) => draft.Section("constraints").Elements()
+        .Where(each => each.AttributeText("id") == $"cli-ban-{id}-on-{node?.Text ?? each.AttributeText("node")}")
+        .Remove();
 
     private CibWord? TakeId() => words.TakeIf(word => !word.IsPair && !word.Is(Keywords));
 
     private List<XElement> TakeOperations()
     {
         var operations = new List<XElement>();
-        while (TakeId() is { } action) operations.Add(PcsElements.Operation(action, words.TakePairs()));
+        while (TakeId() is { } action) operations.Add(PcsElements.CreateOperation(action, words.TakePairs()));
         return operations is [] ? throw words.Expected("an action, such as monitor") : operations;
     }
 

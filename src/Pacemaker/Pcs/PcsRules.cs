@@ -11,13 +11,13 @@ internal static partial class PcsRules
     /// <summary>Parses all remaining words as a rule. Since pcs 0.12 a rule is one quoted word.</summary>
     public static XElement TakeRule(this CibStatement command, CibWord keyword)
     {
-        var given = command.TakeAll(_ => true);
-        var tokens = given is [var whole] ? Split(whole) : given;
+        var remaining = command.TakeAll(_ => true);
+        var tokens = remaining is [var whole] ? Split(whole) : remaining;
         var words = new CibStatement([keyword, .. tokens]);
-        var found = Joined(words, depth: 0);
+        var parsed = ParseJoinedOperands(words, depth: 0);
         if (words.Next is not null) throw words.Expected("'and' or 'or'");
-        var rule = found.Name == "rule" ? found : keyword.Element("rule");
-        if (rule != found) rule.Add(found);
+        var rule = parsed.Name == "rule" ? parsed : keyword.Element("rule");
+        if (rule != parsed) rule.Add(parsed);
         // A joined rule is created with the score 0, but the score of the outermost rule is up to the caller.
         rule.SetAttributeValue("score", null);
         return rule;
@@ -26,11 +26,11 @@ internal static partial class PcsRules
     public static XElement TakeExpression(this CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
-        if (first.Is("date")) return Date(first, words);
+        if (first.Is("date")) return ParseDateExpression(first, words);
         if (first.Is("date-spec"))
         {
             var date = first.Element("date_expression", ("operation", "date_spec"));
-            words.ParseOptions(date.Part("date_spec"));
+            words.ParseOptions(date.GetOrAddChild("date_spec"));
             return date;
         }
 
@@ -52,36 +52,36 @@ internal static partial class PcsRules
     /// <summary>
     /// Parses operands joined by 'and' and 'or', from left to right. In pcs the two have the same precedence.
     /// </summary>
-    private static XElement Joined(CibStatement words, int depth)
+    private static XElement ParseJoinedOperands(CibStatement words, int depth)
     {
-        var left = Operand(words, depth);
-        while (words.TakeKeyword("and", "or") is { } joint)
+        var left = ParseOperand(words, depth);
+        while (words.TakeKeyword("and", "or") is { } booleanOperator)
         {
-            if (left.Text("boolean-op") != joint.Text)
+            if (left.AttributeText("boolean-op") != booleanOperator.Text)
             {
-                var outer = joint.Element("rule", ("boolean-op", joint.Text), ("score", "0"));
+                var outer = booleanOperator.Element("rule", ("boolean-op", booleanOperator.Text), ("score", "0"));
                 outer.Add(left);
                 left = outer;
                 depth++;
             }
 
-            left.Add(Operand(words, depth));
+            left.Add(ParseOperand(words, depth));
         }
 
         return left;
     }
 
-    private static XElement Operand(CibStatement words, int depth)
+    private static XElement ParseOperand(CibStatement words, int depth)
     {
         if (depth > MaxDepth) throw words.Keyword.Fault($"a rule may be nested {MaxDepth} deep");
         if (words.TakeKeyword("(") is null) return words.TakeExpression();
-        var inner = Joined(words, depth + 1);
+        var inner = ParseJoinedOperands(words, depth + 1);
         words.Require(")");
         return inner;
     }
 
     /// <summary>Parses <c>gt DATE</c>, <c>lt DATE</c> or <c>in_range [DATE] [to DATE|duration ...]</c>.</summary>
-    private static XElement Date(CibWord keyword, CibStatement words)
+    private static XElement ParseDateExpression(CibWord keyword, CibStatement words)
     {
         var operation = words.Require("gt", "lt", "in_range").Text;
         var date = keyword.Element("date_expression", ("operation", operation));
@@ -89,7 +89,7 @@ internal static partial class PcsRules
             date.SetAttributeValue(operation == "lt" ? "end" : "start", TakeDate(words));
         if (operation != "in_range" || words.TakeKeyword("to") is null) return date;
         if (words.TakeKeyword("duration") is null) date.SetAttributeValue("end", TakeDate(words));
-        else words.ParseOptions(date.Part("duration"));
+        else words.ParseOptions(date.GetOrAddChild("duration"));
         return date;
     }
 
@@ -100,9 +100,9 @@ internal static partial class PcsRules
         ' ', [words.Take("a date").Text, .. words.TakeAll(word => word.Text.Contains(':')).Select(word => word.Text)]);
 
     private static IEnumerable<CibWord> Split(CibWord whole) =>
-        Token().Matches(whole.Text).Select(each => whole.With(each.Value.Trim('"', '\'')));
+        TokenPattern().Matches(whole.Text).Select(each => whole.WithText(each.Value.Trim('"', '\'')));
 
     /// <summary>Matches a quoted text, a parenthesis, or a plain word.</summary>
     [GeneratedRegex(""" "[^"]*" | '[^']*' | [()] | [^\s()]+ """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Token();
+    private static partial Regex TokenPattern();
 }

@@ -6,24 +6,25 @@ namespace Ocf.Pacemaker;
 internal static partial class PcsScript
 {
     /// <summary>Whether a line of the text has a pcs command that configures a cluster.</summary>
-    /// <param name="orCommented">
+    /// <param name="includeCommented">
     /// Whether lines that begin with '#' count too, because guides use it as their prompt.
     /// </param>
-    public static bool Recognizes(string text, bool orCommented) => Paste.Lines(text)
+    public static bool Recognizes(string text, bool includeCommented) => PastedText.Lines(text)
         .Where(line => line.Contains("pcs", StringComparison.OrdinalIgnoreCase))
-        .Where(line => orCommented || line.TrimStart() is not ['#', ..])
+        .Where(line => includeCommented || line.TrimStart() is not ['#', ..])
         .Any(HasCommand);
 
-    public static bool HasCommand(string text) => Call().IsMatch(text);
+    public static bool HasCommand(string text) => CommandPattern().IsMatch(text);
 
     /// <exception cref="CibFault">A shell could not split the text, or it exceeds a limit.</exception>
     public static CibText Read(string text, CorosyncFile? corosync)
     {
-        CibText.Check(text);
+        CibText.Validate(text);
         var draft = new PcsDraft();
-        var script = new ShellScript(["pcs"], HasCommand, (words, _) => PcsCommands.Apply(words, draft), draft.Remark);
-        script.Read(text, isGuide: !Recognizes(text, orCommented: false));
-        draft.HasLeftOut |= script.HasLeftOut;
+        var script =
+            new ShellScript(["pcs"], HasCommand, (words, _) => PcsCommands.Apply(words, draft), draft.AddRemark);
+        script.Read(text, isGuide: !Recognizes(text, includeCommented: false));
+        draft.HasLeftOut |= script.HasSkippedCommands;
         return draft.Finish(corosync);
     }
 
@@ -35,5 +36,5 @@ internal static partial class PcsScript
         @"(?<!\S)(sudo )?(\S*\bpcs|""?\$\{?(?i:pcs)\w*\}?""?)( +-\S+( +\S+)?){0,4} +"
         + @"(resource +(create|defaults)|stonith +create|property +set|cluster +setup"
         + @"|constraint +(location|order|colocation) +(?!show|config|-)\S)")]
-    private static partial Regex Call();
+    private static partial Regex CommandPattern();
 }

@@ -31,33 +31,34 @@ internal sealed class PcsSetup
     }
 
     /// <summary>Generates <c>corosync.conf</c>. The file is empty if the text has no Corosync settings.</summary>
-    public ImpliedFile Corosync(IEnumerable<XElement> members)
+    public ImpliedFile BuildCorosyncFile(IEnumerable<XElement> members)
     {
         var file = new ImpliedFile();
-        var nodes = members.Select(CibWord.Of).ToList();
+        var nodes = members.Select(CibWord.SourceOf).ToList();
         if (_settings is not [var (_, first), ..]) return file;
         // pcs adds auto_tie_breaker and two_node by itself, and does not print two_node.
         var hasTieBreaker =
             _settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1");
         if (!hasTieBreaker)
         {
-            if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.With("auto_tie_breaker=1"));
-            else if (nodes.Count == 2) Set("quorum", first.With("two_node=1"));
+            if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.WithText("auto_tie_breaker=1"));
+            else if (nodes.Count == 2) Set("quorum", first.WithText("two_node=1"));
         }
 
         foreach (var section in _settings.GroupBy(each => each.Section, each => each.Pair))
-            Write(section.Key, [.. section]);
+            WriteSection(section.Key, [.. section]);
         foreach (var (index, node) in nodes.Index())
         {
-            var rings = Nodes.GetValueOrDefault(node.Text, []).Select((address, ring) => $"ring{ring}_addr={address}");
+            var nodeSettings =
+                Nodes.GetValueOrDefault(node.Text, []).Select((address, ring) => $"ring{ring}_addr={address}");
             // Only a setup command implies the node ids. A printed list of nodes is sorted by name.
-            if (rings.Any()) rings = rings.Append($"nodeid={index + 1}");
-            Write("node", [.. rings.Prepend($"name={node.Text}").Select(node.With)]);
+            if (nodeSettings.Any()) nodeSettings = nodeSettings.Append($"nodeid={index + 1}");
+            WriteSection("node", [.. nodeSettings.Prepend($"name={node.Text}").Select(node.WithText)]);
         }
 
         return file;
 
-        void Write(string section, List<CibWord> pairs)
+        void WriteSection(string section, List<CibWord> pairs)
         {
             file.Add(pairs[0], section + " {");
             foreach (var pair in pairs) file.Add(pair, $"{pair.Name}: {pair.Value}");

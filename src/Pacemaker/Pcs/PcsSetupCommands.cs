@@ -12,36 +12,37 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     /// </returns>
     public bool Apply(string subject)
     {
-        if (Is("cluster", "setup")) SetUp(flags.Take("--name"));
-        else if (Is("cluster", "config update")) ParseSections();
-        else if (Is("cluster", "node add") && _setup.Nodes.Count > 0) ParseNodes();
-        else if (Is("cluster", "node add-remote")) AddRemote(words.TakeName("a node"));
-        else if (Is("quorum", "update")) _setup.Set("quorum", words.TakePairs());
-        else if (Is("quorum", "device add|update")) Device();
-        else if (Is("stonith", "sbd enable"))
-            EnableSbd([.. flags.TakePairs("--watchdog", "--device"), .. words.TakePairs()]);
-        else if (Is("booth", "setup")) SetUpBooth();
-        else if (Is("booth", "ticket add")) AddTicket(words.TakeName("a ticket"));
+        if (MatchCommand("cluster", "setup")) SetUpCluster(flags.Consume("--name"));
+        else if (MatchCommand("cluster", "config update")) ParseSections();
+        else if (MatchCommand("cluster", "node add") && _setup.Nodes.Count > 0) ParseNodes();
+        else if (MatchCommand("cluster", "node add-remote")) AddRemote(words.TakeName("a node"));
+        else if (MatchCommand("quorum", "update")) _setup.Set("quorum", words.TakePairs());
+        else if (MatchCommand("quorum", "device add|update")) SetQuorumDevice();
+        else if (MatchCommand("stonith", "sbd enable"))
+            EnableSbd([.. flags.ConsumePairs("--watchdog", "--device"), .. words.TakePairs()]);
+        else if (MatchCommand("booth", "setup")) SetUpBooth();
+        else if (MatchCommand("booth", "ticket add")) AddTicket(words.TakeName("a ticket"));
         // Scripts often begin with 'cluster destroy', so that they can be run again.
-        else if (Is("cluster", "destroy") && _setup.Nodes.Count == 0) flags.Take("--all");
+        else if (MatchCommand("cluster", "destroy") && _setup.Nodes.Count == 0) flags.Consume("--all");
         else return false;
 
         return true;
 
         // Consumes the phrase if the command has this subject and continues with that phrase.
-        bool Is(string known, string phrase) => subject == known && words.TakePhrase(phrase);
+        bool MatchCommand(string expectedSubject, string phrase) =>
+            subject == expectedSubject && words.TakePhrase(phrase);
     }
 
-    /// <param name="oldName">The cluster's name if it was given with <c>--name</c>, as in pcs 0.9.</param>
-    private void SetUp(CibWord? oldName)
+    /// <param name="nameOption">The cluster's name if it was given with <c>--name</c>, as in pcs 0.9.</param>
+    private void SetUpCluster(CibWord? nameOption)
     {
-        var name = oldName ?? words.TakeName("the name of the cluster");
+        var name = nameOption ?? words.TakeName("the name of the cluster");
         if (_setup.Nodes.Count > 0) throw name.Fault("the script has set up a cluster already; give each its own file");
-        List<CibWord> totem = [name.With($"cluster_name={name.Text}"), .. flags.TakePairs(PcsFlags.Totem)];
-        if (oldName is not null && !totem.Exists(each => each.Name == "token"))
-            draft.Assume(name, ImportImpact.Operation, "the token is assumed to be 3s; with pcs 0.9 it was 1s");
+        List<CibWord> totem = [name.WithText($"cluster_name={name.Text}"), .. flags.ConsumePairs(PcsFlags.Totem)];
+        if (nameOption is not null && !totem.Exists(each => each.Name == "token"))
+            draft.AddAssumption(name, ImportImpact.Operation, "the token is assumed to be 3s; with pcs 0.9 it was 1s");
         _setup.Set("totem", totem);
-        _setup.Set("quorum", flags.TakePairs(PcsFlags.Quorum));
+        _setup.Set("quorum", flags.ConsumePairs(PcsFlags.Quorum));
         ParseNodes();
         ParseSections();
     }
@@ -52,9 +53,9 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
         {
             var names = node.Text.Split(',');
-            var given = words.TakeAll(word => word is { IsPair: true, Name: "addr" });
-            _setup.Nodes[names[0]] = given is [] ? [.. names] : given.ConvertAll(each => each.Value);
-            draft.Node(node.With(names[0]));
+            var addresses = words.TakeAll(word => word is { IsPair: true, Name: "addr" });
+            _setup.Nodes[names[0]] = addresses is [] ? [.. names] : addresses.ConvertAll(each => each.Value);
+            draft.GetOrAddNode(node.WithText(names[0]));
         }
     }
 
@@ -63,7 +64,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         while (words.TakeKeyword(Sections) is { } section)
         {
             if (words.TakeKeyword("knet", "udp", "udpu") is { } kind)
-                _setup.Set("totem", kind.With($"transport={kind.Text}"));
+                _setup.Set("totem", kind.WithText($"transport={kind.Text}"));
             var (corosyncSection, prefix) = section.Text switch
             {
                 "quorum" => ("quorum", ""),
@@ -72,7 +73,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
                 "compression" => ("totem", "knet_compression_"),
                 _ => ("totem", ""),
             };
-            _setup.Set(corosyncSection, words.TakePairs().Select(pair => pair.With(prefix + pair.Text)));
+            _setup.Set(corosyncSection, words.TakePairs().Select(pair => pair.WithText(prefix + pair.Text)));
         }
     }
 
@@ -80,16 +81,16 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     {
         var address = words.TakeIf(word => !word.IsPair && !word.Is("op", "meta")) ?? name;
         var commands = new PcsResourceCommands(words, flags, draft);
-        var remote = commands.Create(name, name.With("remote"), isDevice: false);
-        remote.PutIn("instance_attributes", address.With($"server={address.Text}"));
+        var remote = commands.Create(name, name.WithText("remote"), isDevice: false);
+        remote.SetPairsIn("instance_attributes", address.WithText($"server={address.Text}"));
     }
 
-    private void Device()
+    private void SetQuorumDevice()
     {
         _setup.Set("device", words.TakePairs());
         while (words.TakeKeyword("model", "heuristics") is { } part)
         {
-            if (words.TakeKeyword("net") is { } model) _setup.Set("device", model.With("model=net"));
+            if (words.TakeKeyword("net") is { } model) _setup.Set("device", model.WithText("model=net"));
             _setup.Set(part.Is("model") ? "net" : "heuristics", words.TakePairs());
         }
     }
@@ -102,7 +103,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
             _setup.Sbd.Add(first, $"SBD_DEVICE={string.Join(';', disks.Select(PathOf).Distinct())}");
         foreach (var pair in pairs.Except(disks))
             _setup.Sbd.Add(pair, pair.Name == "watchdog" ? $"SBD_WATCHDOG_DEV={PathOf(pair)}" : pair.Text);
-        draft.DefaultSet("crm_config", words.Keyword).Put(words.Keyword.With("have-watchdog=true"));
+        draft.GetOrAddDefaultSet("crm_config", words.Keyword).SetPairs(words.Keyword.WithText("have-watchdog=true"));
 
         // The value is PATH or PATH@NODE.
         static string PathOf(CibWord pair) => pair.Value.Split('@')[0];
@@ -118,7 +119,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
 
     private void AddTicket(CibWord name)
     {
-        foreach (var pair in words.TakePairs().Prepend(name.With($"ticket={name.Text}")))
+        foreach (var pair in words.TakePairs().Prepend(name.WithText($"ticket={name.Text}")))
             _setup.Booth.Add(pair, pair.Text);
     }
 }

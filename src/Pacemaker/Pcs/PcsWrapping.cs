@@ -12,7 +12,7 @@ internal static partial class PcsWrapping
 {
     private const int MaxLength = 64 << 10;
     private const int ChildIndent = 2;
-    private const int RestIndent = 4;
+    private const int ContinuationIndent = 4;
 
     /// <summary>The number of physical lines after which an unclosed parenthesis no longer continues a line.</summary>
     private const int MaxUnfinishedParts = MaxLength / 64;
@@ -21,21 +21,21 @@ internal static partial class PcsWrapping
 
     /// <summary>Returns the logical lines of the text. The column of each line is its indentation.</summary>
     /// <exception cref="CibFault">A value could be read in two ways, and neither is much likelier.</exception>
-    public static List<CibWord> Join(string text, Action<CibWord, string> assume)
+    public static List<CibWord> Join(string text, Action<CibWord, string> reportAssumption)
     {
         // The physical parts of each logical line.
         var lines = new List<List<CibWord>>();
         // The columns of the current logical line and its ancestors.
         var indents = new Stack<int>();
-        foreach (var (index, line) in Paste.WithoutPrompts(text).Split('\n').Index())
+        foreach (var (index, line) in PastedText.WithoutPrompts(text).Split('\n').Index())
         {
             var column = line.Length - line.TrimStart().Length + 1;
-            var word = new CibWord(line.Trim(), index + 1, column, Unquoted: int.MaxValue);
-            var isRest = lines is [.., [var first, ..]] && IsIndentedAsContinuation(word, first, indents);
-            if (!isRest && Noise().IsMatch(word.Text)) continue;
-            var continuesParentheses = !isRest && lines is [.., var last]
+            var word = new CibWord(line.Trim(), index + 1, column, UnquotedLength: int.MaxValue);
+            var isContinuation = lines is [.., [var first, ..]] && IsIndentedAsContinuation(word, first, indents);
+            if (!isContinuation && IgnoredLinePattern().IsMatch(word.Text)) continue;
+            var continuesParentheses = !isContinuation && lines is [.., var last]
                 && (word.Text[0] == '(' || IsUnfinished(last));
-            if (isRest || continuesParentheses)
+            if (isContinuation || continuesParentheses)
             {
                 lines[^1].Add(word);
                 continue;
@@ -49,10 +49,10 @@ internal static partial class PcsWrapping
         // The terminal's width is estimated from the longest part of a wrapped line.
         var width = lines.Where(parts => parts.Count > 1)
             .SelectMany(parts => parts)
-            .Select(EndOf)
+            .Select(EndColumn)
             .DefaultIfEmpty()
             .Max();
-        return lines.ConvertAll(parts => Checked(Join(parts, width, assume)));
+        return lines.ConvertAll(parts => Validate(Join(parts, width, reportAssumption)));
     }
 
     /// <summary>
@@ -61,36 +61,38 @@ internal static partial class PcsWrapping
     /// </summary>
     private static bool IsIndentedAsContinuation(CibWord part, CibWord first, Stack<int> indents)
     {
-        if (part.Text == "" || part.Column != first.Column + RestIndent) return false;
+        if (part.Text == "" || part.Column != first.Column + ContinuationIndent) return false;
         return indents.Count > 1 && indents.ElementAt(1) == first.Column - ChildIndent;
     }
 
-    private static int EndOf(CibWord part) => part.Column - 1 + part.Text.Length;
+    private static int EndColumn(CibWord part) => part.Column - 1 + part.Text.Length;
 
     /// <summary>
     /// Whether the line ends inside an id. Older releases wrap before and inside an id, without extra indentation.
     /// </summary>
     private static bool IsUnfinished(List<CibWord> parts) =>
-        parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')')) is { } last && Unfinished().IsMatch(last.Text)
+        parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')')) is { } last
+            && UnclosedIdPattern().IsMatch(last.Text)
         && parts.Count < MaxUnfinishedParts;
 
-    private static CibWord Checked(CibWord line)
+    private static CibWord Validate(CibWord line)
     {
         if (line.Text.Length > MaxLength) throw line.Fault("a line may have 64 KiB");
-        if (line.Text.Any(Paste.IsTypographic) && !line.Text.StartsWith("Description:", StringComparison.Ordinal))
+        if (line.Text.Any(PastedText.IsTypographic) && !line.Text.StartsWith("Description:", StringComparison.Ordinal))
             throw line.Fault("this line has a typographic quote or dash; write a plain one");
         return line;
     }
 
-    private static CibWord Join(List<CibWord> parts, int width, Action<CibWord, string> assume)
+    private static CibWord Join(List<CibWord> parts, int width, Action<CibWord, string> reportAssumption)
     {
         var whole = parts[0];
-        foreach (var (before, rest) in parts.Zip(parts.Skip(1)))
+        foreach (var (before, continuation) in parts.Zip(parts.Skip(1)))
         {
             var isQuoted = whole.Text.Count('"') % 2 == 1 && whole.Text.Contains("=\"", StringComparison.Ordinal);
-            var isBlank =
-                isQuoted ? IsBlankInValue(parts, before, rest, width, assume) : IsBlank(whole.Text, rest.Text);
-            whole = Checked(whole.With(whole.Text + (isBlank ? " " : "") + rest.Text));
+            var needsBlank =
+                isQuoted ? BreakReplacedBlankInValue(parts, before, continuation, width,
+                    reportAssumption) : BreakReplacedBlank(whole.Text, continuation.Text);
+            whole = Validate(whole.WithText(whole.Text + (needsBlank ? " " : "") + continuation.Text));
         }
 
         return whole;
@@ -100,45 +102,47 @@ internal static partial class PcsWrapping
     /// Whether a line break outside quotes replaced a blank. There, a blank occurs only before a pair, an id, a name or
     /// the words of a sentence.
     /// </summary>
-    private static bool IsBlank(string before, string rest) => before[^1] != '-'
-        && (rest[0] == '(' || Pair().IsMatch(rest) || !EndsInValueOrId().IsMatch(before));
+    private static bool BreakReplacedBlank(string before, string continuation) => before[^1] != '-'
+        && (continuation[0] == '(' || PairPattern().IsMatch(continuation) || !EndsInValueOrIdPattern().IsMatch(before));
 
     /// <summary>
     /// Whether a line break inside a quoted value replaced a blank. If that is uncertain, it reports an assumption or
     /// throws.
     /// </summary>
-    private static bool IsBlankInValue(
-        List<CibWord> parts, CibWord before, CibWord rest, int width, Action<CibWord, string> assume)
+    private static bool BreakReplacedBlankInValue(
+        List<CibWord> parts, CibWord before, CibWord continuation, int width, Action<CibWord, string> reportAssumption)
     {
-        var isAtHyphen = AfterHyphen().IsMatch($"{before.Text}\n{rest.Text}");
+        var isAtHyphen = BreakAfterHyphenPattern().IsMatch($"{before.Text}\n{continuation.Text}");
         // The length of the word that results if the break replaced no blank.
-        var word = before.Text.Length - before.Text.LastIndexOf(' ') - 1 + rest.Text.Split(' ')[0].Length;
+        var joinedWordLength =
+            before.Text.Length - before.Text.LastIndexOf(' ') - 1 + continuation.Text.Split(' ')[0].Length;
         // pcs breaks inside a word only at the end of a full line, and only if the word fits on no line.
-        var mayBeInsideWord = EndOf(before) >= width && word > width - rest.Column + 1;
+        var mayBeInsideWord = EndColumn(before) >= width && joinedWordLength > width - continuation.Column + 1;
         if (!isAtHyphen && !mayBeInsideWord && before.Text[^1] != '-') return true;
         // A word that ends in a hyphen is rare, and so is a blank in the very last column of a value that has no other.
         var value = string.Concat(parts.Select(part => part.Text)).Split('"', 2)[1];
         if (!isAtHyphen && value.Contains(' '))
-            throw rest.Fault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
+            throw continuation.Fault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
         // pcs quotes a value only if it has a blank or '='. Here neither is visible, so the only break was the blank.
         if (!value.AsSpan().ContainsAny(' ', '=') && parts.Count == 2) return true;
-        assume(rest, $"pcs has wrapped this value, which is assumed to have no blank here; to be sure, {Remedy}");
+        reportAssumption(
+            continuation, $"pcs has wrapped this value, which is assumed to have no blank here; to be sure, {Remedy}");
         return false;
     }
 
     /// <summary>Matches a line without configuration: empty, a comment, a command, a notice or a warning.</summary>
     [GeneratedRegex(@"^($|#|(sudo )?pcs |No \w+ (set|defined)$|(Deprecation )?Warning: )")]
-    private static partial Regex Noise();
+    private static partial Regex IgnoredLinePattern();
 
     [GeneratedRegex(@"\((id:|class=)[^()]*$")]
-    private static partial Regex Unfinished();
+    private static partial Regex UnclosedIdPattern();
 
     [GeneratedRegex(@"^[\w.#-]+=")]
-    private static partial Regex Pair();
+    private static partial Regex PairPattern();
 
     [GeneratedRegex(@"^(?!Description:)(.*=[^\s""]*|[\w -]+: \S+)$")]
-    private static partial Regex EndsInValueOrId();
+    private static partial Regex EndsInValueOrIdPattern();
 
     [GeneratedRegex(@"\p{L}-\n\p{L}")]
-    private static partial Regex AfterHyphen();
+    private static partial Regex BreakAfterHyphenPattern();
 }

@@ -32,15 +32,15 @@ internal static class ExportedSituation
     {
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
-        var idle = ClusterDescription.Idle(configuration, NodeSet.Empty);
-        foreach (var (each, number) in Fields.Zip(Find(Cluster) ?? [])) idle = each.With(idle, number);
+        var situation = ClusterDescription.Idle(configuration, NodeSet.Empty);
+        foreach (var (each, number) in Fields.Zip(FindNumbers(Cluster) ?? [])) situation = each.With(situation, number);
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
-        foreach (var node in idle.Members)
+        foreach (var node in situation.Members)
         foreach (var (i, resource) in configuration.Resources.Index())
         {
-            if (Find(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
+            if (FindNumbers(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
                 continue;
-            idle.Table.Set(
+            situation.Table.Set(
                 node,
                 i,
                 new((ResourceState)state, (int)count, (ResourceBan)ban, ActionId: 0, Reason: "", (OnFail)demands));
@@ -48,38 +48,38 @@ internal static class ExportedSituation
         }
 
         // A group has no attribute if it was created between the client's two requests. It then gets its defaults.
-        var groups = configuration.Groups
-            .Select(group => Find(NameOf(group))
+        var groupFields = configuration.Groups
+            .Select(group => FindNumbers(NameOf(group))
                 ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])
             .ToList();
-        return idle with
+        return situation with
         {
-            Detached = ReadDetached(configuration, NodesOf(idle, Find(Detached)?[0] ?? 0), Find),
-            IsWanted = groups.ConvertAll(each => each[IsWantedField] != 0),
+            Detached = ReadDetached(configuration, NodesOf(situation, FindNumbers(Detached)?[0] ?? 0), FindNumbers),
+            IsWanted = groupFields.ConvertAll(each => each[IsWantedField] != 0),
             EnabledMembers =
             [
                 .. configuration.Groups.Select(
-                    each => Math.Min(each.Members.Count, (int)groups[each.Index][EnabledMembersField])),
+                    each => Math.Min(each.Members.Count, (int)groupFields[each.Index][EnabledMembersField])),
             ],
-            IsManaged = groups.ConvertAll(each => each[IsManagedField] != 0),
-            Preferred = groups.ConvertAll(each => NodeOf(each[PreferredField])),
-            Banned = groups.ConvertAll(each => NodesOf(idle, each[BannedField])),
-            LastTargets = groups.ConvertAll(each => NodeOf(each[LastTargetField])),
+            IsManaged = groupFields.ConvertAll(each => each[IsManagedField] != 0),
+            Preferred = groupFields.ConvertAll(each => NodeOf(each[PreferredField])),
+            Banned = groupFields.ConvertAll(each => NodesOf(situation, each[BannedField])),
+            LastTargets = groupFields.ConvertAll(each => NodeOf(each[LastTargetField])),
             Locks =
             [
-                .. from each in groups.Index()
+                .. from each in groupFields.Index()
                    where each.Item[IsLockedField] != 0
                    select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
             ],
-            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => Facts(FactsOf(node))),
+            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => ValuesWithPrefix(FactsOf(node))),
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
         };
 
-        long[]? Find(string name) => values.TryGetValue(name, out var text)
+        long[]? FindNumbers(string name) => values.TryGetValue(name, out var text)
             ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
             : null;
 
-        IReadOnlyList<(string Name, string Value)> Facts(string prefix) =>
+        IReadOnlyList<(string Name, string Value)> ValuesWithPrefix(string prefix) =>
         [
             .. from each in values
                where each.Key.StartsWith(prefix, StringComparison.Ordinal)
@@ -87,14 +87,15 @@ internal static class ExportedSituation
         ];
     }
 
-    private static DetachedNodes ReadDetached(ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> find)
+    private static DetachedNodes ReadDetached(
+        ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> findNumbers)
     {
         return new(nodes, nodes.Select(
             node => new DetachRecord(new(node, Incarnation: 0, IsDetached: true), [.. InstancesOn(node)])));
 
         IEnumerable<InstanceState> InstancesOn(NodeId node) =>
             from resource in cluster.Resources
-            from state in find(NameOf(resource, node))?.Take(1) ?? []
+            from state in findNumbers(NameOf(resource, node))?.Take(1) ?? []
             select new InstanceState(resource.Id, (ResourceState)state);
     }
 

@@ -19,7 +19,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
-    private readonly int[][] _last = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+    private readonly int[][] _lastSteps = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
     private IReadOnlyList<PlacementScore>? _scores;
     private NodeSet _knownGone = initial.KnownOff;
 
@@ -28,15 +28,15 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     public void Fence(NodeSet nodes, Func<NodeId, string> reason)
     {
         var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
-        for (var i = 0; i < _last.Length; i++) _last[i] = [.. _last[i], .. fences];
+        for (var i = 0; i < _lastSteps.Length; i++) _lastSteps[i] = [.. _lastSteps[i], .. fences];
     }
 
     public void Shutdown(NodeSet nodes)
     {
         foreach (var node in nodes)
         {
-            var own = Enumerable.Range(0, _steps.Count).Where(i => _steps[i].Node == _configuration.NameOf(node));
-            Add("do_shutdown", resource: null, node, "the node leaves", [.. own]);
+            var nodeSteps = Enumerable.Range(0, _steps.Count).Where(i => _steps[i].Node == _configuration.NameOf(node));
+            Add("do_shutdown", resource: null, node, "the node leaves", [.. nodeSteps]);
         }
     }
 
@@ -49,7 +49,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     }
 
     /// <summary>Records an action that a node runs on its own.</summary>
-    public void Add(PlannedAction action, string reason) => AddTogether([action], _ => reason);
+    public void Add(PlannedAction action, string reason) => AddParallel([action], _ => reason);
 
     /// <summary>Records the actions of one plan, which the coordinator issues together.</summary>
     public void Add(Situation now, Plan plan)
@@ -65,7 +65,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             Notify(round.Key, now.Table.RunningOn(round.Key) | failed, "peers change");
         }
 
-        AddTogether(actions, action => plan.Why.Of(action));
+        AddParallel(actions, action => plan.Why.Of(action));
         foreach (var round in rounds)
         {
             var active = round.Aggregate(
@@ -76,29 +76,29 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     }
 
     public Schedule ToSchedule(Situation end) =>
-        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, _scores ?? [])
+        new([.. _configuration.Resources.SelectMany(resource => GetPlacements(resource, end))], _steps, _scores ?? [])
         {
-            Changes = Changes(end),
+            Changes = GetInstanceChanges(end),
         };
 
     /// <summary>
     /// Pairs each instance's initial and final placement with its steps. A step names no instance, but a node runs at
     /// most one instance of a resource, so the node identifies it.
     /// </summary>
-    private IEnumerable<InstanceChange> Changes(Situation end)
+    private IEnumerable<InstanceChange> GetInstanceChanges(Situation end)
     {
         var steps = _steps.ToLookup(step => step.Resource);
         foreach (var resource in _configuration.Resources)
         {
             var failed = initial.Table.In(resource.Index, ResourceState.Failed).Select(_configuration.NameOf);
-            var before = Places(resource, initial).ToList();
-            var after = Places(resource, end).ToList();
+            var before = GetPlacements(resource, initial).ToList();
+            var after = GetPlacements(resource, end).ToList();
             // An instance that stays on its node is matched first. The others move, start or stop.
             var arrivals = new Queue<PlacedResource>(
-                after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => Share(each, other))));
+                after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => ShareNode(each, other))));
             foreach (var old in before)
             {
-                var next = after.Find(each => Share(each, old));
+                var next = after.Find(each => ShareNode(each, old));
                 next ??= arrivals.Count > 0 ? arrivals.Dequeue() : old with { Role = Role.Stopped, Nodes = [] };
                 var hasFailed = old.Nodes.Intersect(failed).Any();
                 var nodes = old.Nodes.Concat(next.Nodes);
@@ -107,11 +107,11 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             }
         }
 
-        static bool Share(PlacedResource one, PlacedResource other) => one.Nodes.Intersect(other.Nodes).Any();
+        static bool ShareNode(PlacedResource first, PlacedResource other) => first.Nodes.Intersect(other.Nodes).Any();
     }
 
     /// <summary>Returns the placement of each instance of a resource in the situation <paramref name="end"/>.</summary>
-    private IEnumerable<PlacedResource> Places(Resource resource, Situation end)
+    private IEnumerable<PlacedResource> GetPlacements(Resource resource, Situation end)
     {
         // The resources of a lost node may still be running until the node is fenced.
         var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - end.KnownOff : NodeSet.Empty;
@@ -119,15 +119,16 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var activeMembers = end.Members - end.Table.In(resource.Index, ResourceState.Stopped);
         var activeLostNodes = before & (unfenced - end.Members);
         var active = activeMembers | activeLostNodes;
-        if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, cloneId: null, active)];
+        if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
         // An instance that stays keeps its number.
-        var places = before.Select(node => NodeSet.Of(node) & active).ToList();
-        while (places.Count < Math.Max(clone.Max, active.Count)) places.Add(NodeSet.Empty);
-        foreach (var node in active - before) places[places.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
+        var nodesByInstance = before.Select(node => NodeSet.Of(node) & active).ToList();
+        while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
+        foreach (var node in active - before)
+            nodesByInstance[nodesByInstance.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
         var id = SchedulerModel.Of(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneEnding;
-        return places.Select((nodes, number) => Placed($"{resource.Id}:{number}", id, nodes));
+        return nodesByInstance.Select((nodes, number) => CreatePlacement($"{resource.Id}:{number}", id, nodes));
 
-        PlacedResource Placed(string name, string? cloneId, NodeSet nodes)
+        PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)
         {
             var table = end.Members.Overlaps(nodes) ? end.Table : initial.Table;
             Role role;
@@ -141,25 +142,27 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private void Notify(int resource, NodeSet nodes, string reason)
     {
         if (_configuration.Resources[resource].CloneOptions is { Notifies: true })
-            AddTogether(nodes.Select(node => new PlannedAction(resource, node, AgentAction.Notify)), _ => reason);
+            AddParallel(nodes.Select(node => new PlannedAction(resource, node, AgentAction.Notify)), _ => reason);
     }
 
     /// <summary>Records actions that run in parallel, after the previous steps of their related resources.</summary>
-    private void AddTogether(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
+    private void AddParallel(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
     {
         foreach (var related in actions.GroupBy(action => _related[action.Resource]))
-            _last[related.Key] = [.. related.Select(action => Add(action, reason(action), _last[related.Key]))];
+            _lastSteps[related.Key] =
+                [.. related.Select(action => Add(action, reason(action), _lastSteps[related.Key]))];
     }
 
     /// <summary>Records an action, and the monitor that follows a start. Returns the action's step index.</summary>
     private int Add(PlannedAction action, string reason, int[] after)
     {
         var resource = _configuration.Resources[action.Resource];
-        var place = Add(action.Action.Word(), resource.Id, action.Node, reason, after);
+        var stepIndex = Add(action.Action.Word(), resource.Id, action.Node, reason, after);
         var interval = resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond;
         if (interval > 0 && action.Action is AgentAction.Start or AgentAction.MigrateFrom)
-            _steps.Add(_steps[place] with { Task = "monitor", IntervalMs = interval, Reason = "", After = [place] });
-        return place;
+            _steps.Add(
+                _steps[stepIndex] with { Task = "monitor", IntervalMs = interval, Reason = "", After = [stepIndex] });
+        return stepIndex;
     }
 
     private int Add(string task, string? resource, NodeId node, string reason, int[] after)

@@ -8,16 +8,17 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class AssumedNodes
 {
-    private const int MaxAssumed = 16;
+    private const int MaxAssumedNodes = 16;
 
-    private const string NoLimit =
+    private const string CloneMaxOmittedMessage =
         "clone-max is left out, because it is the number of the assumed nodes; set it again if you add nodes";
 
     /// <summary>The node of that name, which is added if it is missing.</summary>
-    public static XElement Node(XElement configuration, CibWord name)
+    public static XElement GetOrAddNode(XElement configuration, CibWord name)
     {
-        var nodes = configuration.Part("nodes");
-        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is { } existing) return existing;
+        var nodes = configuration.GetOrAddChild("nodes");
+        if (nodes.Elements().FirstOrDefault(each => each.AttributeText("uname") == name.Text) is { } existing)
+            return existing;
         var node = name.Element("node", ("id", name.Text), ("uname", name.Text));
         nodes.Add(node);
         return node;
@@ -25,7 +26,7 @@ internal static class AssumedNodes
 
     /// <summary>Returns the names of the remote and guest nodes. The set may also contain the empty string.</summary>
     public static HashSet<string> RemotesIn(XElement configuration) =>
-        [.. configuration.Part("resources").Descendants().Select(GetRemoteNodeName)];
+        [.. configuration.GetOrAddChild("resources").Descendants().Select(GetRemoteNodeName)];
 
     /// <summary>
     /// Adds the nodes of <c>corosync.conf</c>. Without those, adds the nodes that the text mentions, and invents more
@@ -34,25 +35,29 @@ internal static class AssumedNodes
     /// <returns>Remarks if the nodes were guessed, and otherwise none.</returns>
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
-        var start = CibWord.Of(configuration);
+        var start = CibWord.SourceOf(configuration);
         // This sequence is lazy, so it includes the nodes that are added below.
-        var nodes = configuration.Part("nodes").Elements();
-        var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
-        IEnumerable<string> names = listed is [_, ..] ? listed : configuration.Descendants().SelectMany(GetHostNames);
+        var nodes = configuration.GetOrAddChild("nodes").Elements();
+        var corosyncNames =
+            corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
+        IEnumerable<string> names =
+            corosyncNames is [_, ..] ? corosyncNames : configuration.Descendants().SelectMany(GetHostNames);
         foreach (var name in names.Except([.. RemotesIn(configuration), ""]).ToList())
-            Node(configuration, start.With(name));
-        if (listed is [_, ..]) return [];
-        var limits = configuration.Descendants("nvpair").Where(ImpliesNodeCount).ToList();
-        var least = limits.Select(CountOf).Append(2).Max();
-        for (var number = 1; nodes.Count() < least; number++) Node(configuration, start.With($"node{number}"));
-        var what = $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are "
-            + "assumed; give corosync.conf too";
+            GetOrAddNode(configuration, start.WithText(name));
+        if (corosyncNames is [_, ..]) return [];
+        var cloneLimits = configuration.Descendants("nvpair").Where(ImpliesNodeCount).ToList();
+        var minNodeCount = cloneLimits.Select(CountOf).Append(2).Max();
+        for (var number = 1; nodes.Count() < minNodeCount; number++)
+            GetOrAddNode(configuration, start.WithText($"node{number}"));
+        var message =
+            $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.AttributeText("uname")))} are "
+                + "assumed; give corosync.conf too";
         return
         [
-            new ImportRemark(File: "", start.Line, what) { Impact = ImportImpact.Quorum, IsAssumption = true },
-            .. from limit in limits
+            new ImportRemark(File: "", start.Line, message) { Impact = ImportImpact.Quorum, IsAssumption = true },
+            .. from limit in cloneLimits
                where CountOf(limit) == nodes.Count()
-               select new ImportRemark(File: "", CibWord.Of(limit).Line, NoLimit)
+               select new ImportRemark(File: "", CibWord.SourceOf(limit).Line, CloneMaxOmittedMessage)
                {
                    Impact = ImportImpact.Placement, IsAssumption = true,
                },
@@ -62,29 +67,31 @@ internal static class AssumedNodes
     /// <summary>Returns the remote or guest node that an element defines, or an empty string.</summary>
     private static string GetRemoteNodeName(XElement element)
     {
-        if (element.Text("type") == "remote") return element.Text("id");
-        return element.Text("name") == "remote-node" ? element.Text("value") : "";
+        if (element.AttributeText("type") == "remote") return element.AttributeText("id");
+        return element.AttributeText("name") == "remote-node" ? element.AttributeText("value") : "";
     }
 
     /// <summary>Returns the hosts that a fence device's parameter, a rule, a location or a level names.</summary>
     private static IEnumerable<string> GetHostNames(XElement element)
     {
-        var hasHostsInValue = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
-            || element.Text("attribute") == "#uname";
-        var hosts = hasHostsInValue ? element.Text("value") : element.Text("node") + element.Text("target");
+        var hasHostsInValue = element.AttributeText("name") is "pcmk_host_list" or "pcmk_host_map"
+            || element.AttributeText("attribute") == "#uname";
+        var hosts = hasHostsInValue
+            ? element.AttributeText("value")
+            : element.AttributeText("node") + element.AttributeText("target");
         // An entry of a host map is HOST:PORTS or HOST=PORTS, and its commas separate the ports.
-        char[] separators = element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','];
+        char[] separators = element.AttributeText("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','];
         return hosts.Split(separators).Select(host => host.Split(':', '=')[0]);
     }
 
     /// <summary>Whether the pair is a small <c>clone-max</c> of a clone that needs a node for each instance.</summary>
     private static bool ImpliesNodeCount(XElement pair) =>
-        pair.Text("name") == "clone-max"
+        pair.AttributeText("name") == "clone-max"
         && pair.Parent?.Elements().Any(IsUnique) != true
-        && CountOf(pair) is > 0 and <= MaxAssumed;
+        && CountOf(pair) is > 0 and <= MaxAssumedNodes;
 
-    private static int CountOf(XElement pair) => CibValue.Count(pair.Text("value")) ?? 0;
+    private static int CountOf(XElement pair) => CibValue.ParseCount(pair.AttributeText("value")) ?? 0;
 
     private static bool IsUnique(XElement pair) =>
-        pair.Text("name") == "globally-unique" && pair.Text("value") != "false";
+        pair.AttributeText("name") == "globally-unique" && pair.AttributeText("value") != "false";
 }

@@ -6,10 +6,11 @@ namespace Ocf.Pacemaker;
 internal static class CibElements
 {
     /// <summary>Returns the value of an attribute, or an empty string if it is missing.</summary>
-    public static string Text(this XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
+    public static string AttributeText(this XElement element, string attribute) =>
+        element.Attribute(attribute)?.Value ?? "";
 
     /// <summary>The child of that name, which is added if it is missing.</summary>
-    public static XElement Part(this XElement parent, string name)
+    public static XElement GetOrAddChild(this XElement parent, string name)
     {
         if (parent.Element(name) is { } existing) return existing;
         var child = new XElement(name);

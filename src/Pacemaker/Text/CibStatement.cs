@@ -18,14 +18,15 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     public CibStatement Rest() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
 
     /// <summary>Consumes and returns the next word if it matches. Otherwise returns null.</summary>
-    public CibWord? TakeIf(Func<CibWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
+    public CibWord? TakeIf(Func<CibWord, bool> predicate) =>
+        Next is { } word && predicate(word) ? words[_next++] : null;
 
     /// <summary>Consumes words as long as they match.</summary>
-    public List<CibWord> TakeAll(Func<CibWord, bool> fits)
+    public List<CibWord> TakeAll(Func<CibWord, bool> predicate)
     {
-        var taken = new List<CibWord>();
-        while (TakeIf(fits) is { } word) taken.Add(word);
-        return taken;
+        var consumed = new List<CibWord>();
+        while (TakeIf(predicate) is { } word) consumed.Add(word);
+        return consumed;
     }
 
     public CibWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));
@@ -47,15 +48,15 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 
     public CibWord? TakeLabel() => TakeIf(word => word.IsLabel);
 
-    /// <summary>Consumes any word. At the end it throws a fault that asks for <paramref name="what"/>.</summary>
-    public CibWord Take(string what) => TakeIf(_ => true) ?? throw Expected(what);
+    /// <summary>Consumes any word. At the end it throws a fault that asks for <paramref name="expectation"/>.</summary>
+    public CibWord Take(string expectation) => TakeIf(_ => true) ?? throw Expected(expectation);
 
     /// <summary>Consumes a word that is not a pair, a label or empty. Throws if there is none.</summary>
-    public CibWord TakeName(string what) =>
-        TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(what);
+    public CibWord TakeName(string expectation) =>
+        TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(expectation);
 
     /// <summary>Starts the element of a statement whose second word is its id.</summary>
-    public XElement Begin(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
+    public XElement BeginElement(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
 
     /// <summary>Consumes pairs and sets them as XML attributes of the element. Returns the element.</summary>
     public XElement ParseOptions(XElement element, params string[] names)
@@ -73,7 +74,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     }
 
     /// <summary>Creates the fault for a syntax error at the next word, or at the end of the statement.</summary>
-    public CibFault Expected(string what) => Next is { } word
-        ? word.Fault($"expected {what}, not {word.Shown}")
-        : words[^1].Fault($"expected {what} after {words[^1].Shown}");
+    public CibFault Expected(string expectation) => Next is { } word
+        ? word.Fault($"expected {expectation}, not {word.DisplayText}")
+        : words[^1].Fault($"expected {expectation} after {words[^1].DisplayText}");
 }

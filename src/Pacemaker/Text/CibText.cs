@@ -10,19 +10,19 @@ internal sealed class CibText
 {
     public const int MaxLength = 4 << 20;
 
-    private readonly List<CibWord> _places = [];
-    private readonly HashSet<int> _guessed = [];
+    private readonly List<CibWord> _sourceWords = [];
+    private readonly HashSet<int> _guessedLines = [];
 
     /// <exception cref="CibFault">A name or value of the configuration was not UTF-8.</exception>
     public CibText(XElement configuration, IEnumerable<ImportRemark> remarks)
     {
         foreach (var element in configuration.Descendants())
             if (element.Attributes().Any(each => CibParser.IsMisdecoded(each.Name.LocalName, each.Value)))
-                throw CibWord.Of(element).Fault($"a name or value here {CibParser.NotUtf8}");
+                throw CibWord.SourceOf(element).Fault($"a name or value here {CibParser.NotUtf8Message}");
         var cib = new XElement("cib", configuration);
         Xml = cib.ToString();
         Remarks = [.. remarks.Distinct().OrderBy(each => each.Line)];
-        AddPlaces(cib);
+        AddSourceWords(cib);
     }
 
     /// <summary>
@@ -47,12 +47,12 @@ internal sealed class CibText
     /// <summary>
     /// Whether the text lists no nodes. It then extends a cluster whose other resources and devices it does not show.
     /// </summary>
-    public bool IsPart { get; init; }
+    public bool IsPartial { get; init; }
 
     /// <summary>
     /// Whether the text is a script in which a command that may change the configuration was skipped.
     /// </summary>
-    public bool HasLeftOut { get; init; }
+    public bool HasSkippedCommands { get; init; }
 
     /// <summary>The sections that every CIB has.</summary>
     public static XElement NewConfiguration() => new(
@@ -60,31 +60,31 @@ internal sealed class CibText
         new XElement("constraints"));
 
     /// <exception cref="CibFault">The text is too large, or has characters that a CIB cannot have.</exception>
-    public static void Check(string text)
+    public static void Validate(string text)
     {
         if (text.Length > MaxLength)
             throw new CibFault(
                 line: 1, column: 1, "the text is larger than 4 MiB; use the output of 'cibadmin --query' instead");
-        Paste.CheckCharacters(Paste.Lines(text));
+        PastedText.CheckCharacters(PastedText.Lines(text));
     }
 
     /// <summary>Returns the source word of an XML line, or null if there is no such line.</summary>
     /// <param name="line">A line number of the XML, from 1.</param>
-    public CibWord? WordAt(int line) => _places.ElementAtOrDefault(line - 1);
+    public CibWord? WordAt(int line) => _sourceWords.ElementAtOrDefault(line - 1);
 
     /// <summary>Whether the element on this XML line, counted from 1, has the <see cref="Guess"/> annotation.</summary>
-    public bool IsGuess(int line) => _guessed.Contains(line);
+    public bool IsGuess(int line) => _guessedLines.Contains(line);
 
     /// <summary>
     /// Records the source word of each XML line. Indented XML has one line for each start tag, and one for the end tag
     /// of each element with children.
     /// </summary>
-    private void AddPlaces(XElement element)
+    private void AddSourceWords(XElement element)
     {
-        _places.Add(CibWord.Of(element));
-        if (element.Annotation<GuessMark>() is not null) _guessed.Add(_places.Count);
-        foreach (var child in element.Elements()) AddPlaces(child);
-        if (element.HasElements) _places.Add(CibWord.Of(element));
+        _sourceWords.Add(CibWord.SourceOf(element));
+        if (element.Annotation<GuessMark>() is not null) _guessedLines.Add(_sourceWords.Count);
+        foreach (var child in element.Elements()) AddSourceWords(child);
+        if (element.HasElements) _sourceWords.Add(CibWord.SourceOf(element));
     }
 
     private sealed class GuessMark;

@@ -4,14 +4,15 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>A word of crmsh or pcs text without its quotes, and its position in that text for error messages.</summary>
-/// <param name="Unquoted">The number of characters before its first quote.</param>
-internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
+/// <param name="UnquotedLength">The number of characters before its first quote.</param>
+internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLength)
 {
     private const int MaxShownLength = 60;
 
     /// <summary>Whether it is NAME=VALUE. A plain name may be in quotes too.</summary>
-    public bool IsPair => Text.IndexOf('=') is > 0 and var sign
-        && (sign < Unquoted || Text[..sign].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each)));
+    public bool IsPair => Text.IndexOf('=') is > 0 and var equalsIndex
+        && (equalsIndex < UnquotedLength
+            || Text[..equalsIndex].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each)));
 
     /// <summary>Whether it ends in a colon, as scores and some ids do.</summary>
     public bool IsLabel => !IsPair && Text is [_, .., ':'];
@@ -30,7 +31,7 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
     public string Value => Text[(Text.IndexOf('=') + 1)..];
 
     /// <summary>The word as shown in a message: shortened, and without its value, which may be a password.</summary>
-    public string Shown
+    public string DisplayText
     {
         get
         {
@@ -40,18 +41,18 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
     }
 
     /// <summary>Returns the word from which an element, or else its nearest ancestor, was created.</summary>
-    public static CibWord Of(XElement element) =>
+    public static CibWord SourceOf(XElement element) =>
         element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
-        ?? new CibWord(Text: "", Line: 1, Column: 1, Unquoted: 0);
+        ?? new CibWord(Text: "", Line: 1, Column: 1, UnquotedLength: 0);
 
     /// <summary>Returns an unquoted word with another text at the same position.</summary>
-    public CibWord With(string text) => new(text, Line, Column, int.MaxValue);
+    public CibWord WithText(string text) => new(text, Line, Column, int.MaxValue);
 
     /// <summary>Returns the part of this word from an offset on, as an unquoted word.</summary>
-    public CibWord From(int start) => new(Text[start..], Line, Column + start, int.MaxValue);
+    public CibWord Slice(int start) => new(Text[start..], Line, Column + start, int.MaxValue);
 
     /// <summary>Whether it is one of the keywords. A quoted word is never a keyword.</summary>
-    public bool Is(params ReadOnlySpan<string> keywords) => Unquoted >= Text.Length && keywords.Contains(Text);
+    public bool Is(params ReadOnlySpan<string> keywords) => UnquotedLength >= Text.Length && keywords.Contains(Text);
 
     /// <summary>Creates an element with this word as its source. Attributes whose value is null are left out.</summary>
     public XElement Element(string name, params ReadOnlySpan<(string Name, string? Value)> attributes)
@@ -67,8 +68,8 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
     {
         var name = Name.TrimStart('$');
         if (name is "" or "xmlns" || !XmlConvert.IsStartNCNameChar(name[0]) || !name.All(XmlConvert.IsNCNameChar))
-            throw Fault($"{Shown} is not an option");
-        if (element.Attribute(name) is { } known && known.Value != Value)
+            throw Fault($"{DisplayText} is not an option");
+        if (element.Attribute(name) is { } existing && existing.Value != Value)
             throw Fault($"'{name}' has another value already; remove one");
         element.SetAttributeValue(name, Value);
     }

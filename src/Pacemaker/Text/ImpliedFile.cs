@@ -15,5 +15,5 @@ internal sealed class ImpliedFile
     public void Add(CibWord source, string line) => _lines.Add((line.ReplaceLineEndings(" "), source.Line));
 
     /// <summary>Maps a line number of this file to the line of the input. Both count from 1.</summary>
-    public int LineOf(int line) => _lines[Math.Clamp(line, 1, _lines.Count) - 1].Line;
+    public int GetSourceLine(int line) => _lines[Math.Clamp(line, 1, _lines.Count) - 1].Line;
 }

@@ -18,36 +18,36 @@ internal static partial class ShellLexer
     /// Whether the word is a here-document, which the lexer appends as the last word of its command. It counts as
     /// quoted if its delimiter is quoted.
     /// </summary>
-    public static bool IsDocument(CibWord word) => word.Text is ['\n', ..];
+    public static bool IsHereDocument(CibWord word) => word.Text is ['\n', ..];
 
     /// <exception cref="CibFault">A quote is not closed.</exception>
     public static List<ShellCommand> Read(string text)
     {
         var commands = new List<ShellCommand>();
-        var current = new ShellCommand(Words: [], Joint: "");
+        var current = new ShellCommand(Words: [], PrecedingOperator: "");
         var line = 1;
         var lineStart = 0;
         var redirection = ""; // The operator whose target is the next word, if any.
-        var document = default(Regex); // Finds the end of the here-document that starts on the next line, if any.
+        var documentEnd = default(Regex); // Finds the end of the here-document that starts on the next line, if any.
         var depth = 0;
-        var arithmeticAt = int.MaxValue; // The depth at which the current arithmetic command opened, if any.
-        var isLiteral = false;
-        var documentReader = current;
-        for (var at = 0; at < text.Length;)
+        var arithmeticDepth = int.MaxValue; // The depth at which the current arithmetic command opened, if any.
+        var isDocumentQuoted = false;
+        var documentCommand = current;
+        for (var offset = 0; offset < text.Length;)
         {
-            var match = Token().Match(text, at);
-            var word = new CibWord(match.Value, line, at - lineStart + 1, int.MaxValue);
+            var match = TokenPattern().Match(text, offset);
+            var word = new CibWord(match.Value, line, offset - lineStart + 1, int.MaxValue);
             if (!match.Success) throw word.Fault("this quote is not closed, or the text ends with a backslash");
-            var end = at + match.Length;
+            var end = offset + match.Length;
             if (match.Groups["redirection"].Success) redirection = match.Value;
             else if (match.Groups["word"].Success)
             {
                 if (redirection == "") current.Words.Add(word);
                 else if (redirection is "<<" or "<<-")
                 {
-                    document = EndOf(word);
-                    isLiteral = word.Text[0] is '"' or '\'' or '\\';
-                    documentReader = current;
+                    documentEnd = CreateDocumentEndPattern(word);
+                    isDocumentQuoted = word.Text[0] is '"' or '\'' or '\\';
+                    documentCommand = current;
                 }
 
                 redirection = "";
@@ -56,26 +56,27 @@ internal static partial class ShellLexer
             {
                 if (current.Words.Count > 0) commands.Add(current);
                 depth = GetDepthAfter(word.Text, depth);
-                if (depth < arithmeticAt)
-                    arithmeticAt = word.Text == "(" && text.AsSpan(at) is ['(', '(', ..] ? depth : int.MaxValue;
+                if (depth < arithmeticDepth)
+                    arithmeticDepth = word.Text == "(" && text.AsSpan(offset) is ['(', '(', ..] ? depth : int.MaxValue;
                 if (current.Words.Count > 0 || word.Text != "\n")
-                    current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticAt);
-                if (word.Text == "\n" && document?.Match(text, end) is { } last)
+                    current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticDepth);
+                if (word.Text == "\n" && documentEnd?.Match(text, end) is { } terminator)
                 {
-                    var body = word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue };
-                    AttachDocument(body, documentReader, commands);
-                    end = last.Index + last.Length;
-                    document = null;
+                    var body = word with { Text = text[offset..terminator.Index],
+                        UnquotedLength = isDocumentQuoted ? 0 : int.MaxValue };
+                    AttachDocument(body, documentCommand, commands);
+                    end = terminator.Index + terminator.Length;
+                    documentEnd = null;
                 }
 
                 redirection = "";
             }
 
-            for (; at < end; at++)
-                if (text[at] == '\n')
+            for (; offset < end; offset++)
+                if (text[offset] == '\n')
                 {
                     line++;
-                    lineStart = at + 1;
+                    lineStart = offset + 1;
                 }
         }
 
@@ -95,7 +96,7 @@ internal static partial class ShellLexer
     /// </summary>
     public static int LastLineOfDocument(string[] lines, int command)
     {
-        if (DocumentStart().Match(lines[command]) is not { Success: true } start) return command;
+        if (DocumentStartPattern().Match(lines[command]) is not { Success: true } start) return command;
         var delimiter = start.Groups["delimiter"].Value;
         var last = Array.FindIndex(lines, command + 1, line => line.Trim().TrimStart('>', ' ') == delimiter);
         return last < 0 ? lines.Length - 1 : last;
@@ -111,11 +112,11 @@ internal static partial class ShellLexer
     };
 
     /// <summary>Returns a pattern for the line that ends a here-document, or else the end of the text.</summary>
-    private static Regex EndOf(CibWord delimiter) =>
+    private static Regex CreateDocumentEndPattern(CibWord delimiter) =>
         new($@"(?m)^[ \t]*{Regex.Escape(delimiter.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
 
     [GeneratedRegex("""(?<!<)<<-?\s*['"\\]?(?<delimiter>[A-Za-z_]\w*)['"]?\s*($|[|>;&])""")]
-    private static partial Regex DocumentStart();
+    private static partial Regex DocumentStartPattern();
 
     /// <summary>
     /// Matches one token: something to skip (blanks, a line continuation or a comment), a redirection, an operator that
@@ -130,11 +131,11 @@ internal static partial class ShellLexer
             | \$'(?> \\[\s\S] | [^'\\] )*' | "(?> \\[\s\S] | {{Substitution}} | [^"\\] )*" | [^\s;&|<>()'"`\\] )+ ) )
         """,
         RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Token();
+    private static partial Regex TokenPattern();
 }
 
 /// <summary>One simple command of a shell script.</summary>
-/// <param name="Joint">The operator that precedes the command.</param>
+/// <param name="PrecedingOperator">The operator that precedes the command.</param>
 /// <param name="IsArithmetic">Whether the command is between <c>((</c> and <c>))</c>.</param>
 internal sealed record ShellCommand(
-    List<CibWord> Words, string Joint, bool IsInParentheses = false, bool IsArithmetic = false);
+    List<CibWord> Words, string PrecedingOperator, bool IsInParentheses = false, bool IsArithmetic = false);

@@ -9,33 +9,33 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed partial class ShellVariables
 {
-    private const int MaxExpanded = 16 << 20;
+    private const int MaxExpandedLength = 16 << 20;
 
     /// <summary>
     /// The pattern of whatever a shell would expand: a command substitution, <c>$NAME</c>, <c>${NAME}</c>,
     /// <c>${NAME:-DEFAULT}</c>, and the other forms in braces or brackets, whose values are always unknown here.
     /// </summary>
-    private const string Expanded = ShellLexer.Substitution
+    private const string ExpansionSyntax = ShellLexer.Substitution
         + """ | \$(?<name>\w+|[@*?\#$]) | \$\{(?<name>\w+)(:-((?<default>[^}$`"']*) | "(?<default>[^}$`"'\s]*)"))?\}"""
         + """ | \$\{[^}]*\} | \$\[[^\]]*\]""";
 
     // A null value means that the variable is unknown.
     private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _distrusted = new(StringComparer.Ordinal);
-    private long _expanded;
+    private readonly HashSet<string> _alwaysUnknown = new(StringComparer.Ordinal);
+    private long _expandedLength;
 
     /// <summary>The names that were expanded.</summary>
-    public HashSet<string> Used { get; } = new(StringComparer.Ordinal);
+    public HashSet<string> UsedNames { get; } = new(StringComparer.Ordinal);
 
-    public static bool IsAssignment(CibWord word) => Assignment().IsMatch(word.Text);
+    public static bool IsAssignment(CibWord word) => AssignmentPattern().IsMatch(word.Text);
 
     /// <param name="value">Null if it is unknown.</param>
-    public void Set(string name, string? value) => _values[name] = _distrusted.Contains(name) ? null : value;
+    public void Set(string name, string? value) => _values[name] = _alwaysUnknown.Contains(name) ? null : value;
 
     /// <summary>Makes a variable permanently unknown, even after later assignments.</summary>
     public void MarkAlwaysUnknown(string name)
     {
-        _distrusted.Add(name);
+        _alwaysUnknown.Add(name);
         Set(name, null);
     }
 
@@ -44,7 +44,7 @@ internal sealed partial class ShellVariables
     /// </summary>
     public void ForgetNamesIn(CibWord word)
     {
-        foreach (var name in BareName().Matches(word.Text).Select(each => each.Value)) Set(name, null);
+        foreach (var name in BareNamePattern().Matches(word.Text).Select(each => each.Value)) Set(name, null);
     }
 
     public void ForgetAll()
@@ -59,7 +59,7 @@ internal sealed partial class ShellVariables
     {
         var name = word.Name.TrimEnd('+');
         var unknown = new List<CibWord>();
-        var value = Expand(word, unknown, splits: false)[0].Value;
+        var value = Expand(word, unknown, splitsWords: false)[0].Value;
         var isAppend = name != word.Name;
         var isArray = word.Value is ['(', ..];
         var isUnambiguous = isCertain || _values.GetValueOrDefault(name, value) == value;
@@ -69,41 +69,43 @@ internal sealed partial class ShellVariables
 
     /// <summary>Removes a word's quotes and expands its variables. Returns the resulting words.</summary>
     /// <param name="unknown">Receives the parts that cannot be expanded, and are left as written.</param>
-    /// <param name="splits">Whether the value of a variable outside quotes is split at its blanks.</param>
-    public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splits = true)
+    /// <param name="splitsWords">Whether the value of a variable outside quotes is split at its blanks.</param>
+    public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splitsWords = true)
     {
         var text = new StringBuilder();
-        var isQuoted = false;
+        var isInDoubleQuotes = false;
         var hasQuotes = false;
-        for (var at = 0; at < word.Text.Length;)
+        for (var offset = 0; offset < word.Text.Length;)
         {
-            var match = Part().Match(word.Text, at);
+            var match = WordPartPattern().Match(word.Text, offset);
             // Inside double quotes, a single quote is an ordinary character.
-            var part = isQuoted && match.Value is (['\'', ..] or ['$', '\'', ..]) ? match.Value[..1] : match.Value;
-            at += part.Length;
+            var part =
+                isInDoubleQuotes && match.Value is (['\'', ..] or ['$', '\'', ..]) ? match.Value[..1] : match.Value;
+            offset += part.Length;
             hasQuotes |= part[0] is '"' or '\'';
-            if (part == "\"") isQuoted = !isQuoted;
+            if (part == "\"") isInDoubleQuotes = !isInDoubleQuotes;
             // Null means that the value of this part is unknown.
             var value = part switch
             {
                 "\"" or "\\\n" => "",
                 ['\'', .. var inner, '\''] => inner,
                 ['$', '\'', .. var inner, '\''] => inner.Contains('\\') ? null : inner,
-                "$" when !isQuoted && word.Text.AsSpan(at) is ['"', ..] => "",
-                ['\\', var sign] when !isQuoted || "$`\"\\".Contains(sign) => $"{sign}",
+                "$" when !isInDoubleQuotes && word.Text.AsSpan(offset) is ['"', ..] => "",
+                ['\\', var escaped] when !isInDoubleQuotes || "$`\"\\".Contains(escaped) => $"{escaped}",
                 // A variable, a command substitution, or a placeholder in angle brackets.
                 ['$' or '`' or '<', _, ..] => ValueOf(match),
-                ['{', _, ..] when !isQuoted => null,
+                ['{', _, ..] when !isInDoubleQuotes => null,
                 _ => part,
             };
-            if (value is null) unknown.Add(word.With(part));
+            if (value is null) unknown.Add(word.WithText(part));
             // No text has a null character, so it can mark where a word is split.
-            else if (part is ['$', not '\'', ..] && splits && !isQuoted) value = string.Join('\0', value.Split());
-            text.Append(Counted(value ?? part, word));
+            else if (part is ['$', not '\'', ..] && splitsWords && !isInDoubleQuotes)
+                value = string.Join('\0', value.Split());
+            text.Append(CountAgainstLimit(value ?? part, word));
         }
 
         var words = text.ToString().Split('\0', StringSplitOptions.RemoveEmptyEntries);
-        return words is [] && hasQuotes ? [word.With("")] : [.. words.Select(word.With)];
+        return words is [] && hasQuotes ? [word.WithText("")] : [.. words.Select(word.WithText)];
     }
 
     /// <summary>
@@ -112,24 +114,24 @@ internal sealed partial class ShellVariables
     public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
     {
         // The shell expands nothing in a here-document whose delimiter is quoted.
-        if (document.Unquoted == 0) return document;
+        if (document.UnquotedLength == 0) return document;
         var line = document.Line;
-        var counted = 0;
-        return document.With(Expansion().Replace(document.Text, match =>
+        var lineCountedTo = 0;
+        return document.WithText(ExpansionPattern().Replace(document.Text, match =>
         {
-            line += document.Text.AsSpan(counted..match.Index).Count('\n');
-            counted = match.Index;
-            var value = match.Value is ['\\', var sign] ? $"{sign}" : ValueOf(match);
-            if (value is null) unknown.Add(document.With(match.Value) with { Line = line });
-            return Counted(value ?? match.Value, document);
+            line += document.Text.AsSpan(lineCountedTo..match.Index).Count('\n');
+            lineCountedTo = match.Index;
+            var value = match.Value is ['\\', var escaped] ? $"{escaped}" : ValueOf(match);
+            if (value is null) unknown.Add(document.WithText(match.Value) with { Line = line });
+            return CountAgainstLimit(value ?? match.Value, document);
         }));
     }
 
     /// <summary>Adds the text to the total size of all expansions, and returns it. Throws above the limit.</summary>
-    private string Counted(string text, CibWord word)
+    private string CountAgainstLimit(string text, CibWord word)
     {
-        _expanded += text.Length + 1;
-        if (_expanded > MaxExpanded)
+        _expandedLength += text.Length + 1;
+        if (_expandedLength > MaxExpandedLength)
             throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
         return text;
     }
@@ -137,27 +139,28 @@ internal sealed partial class ShellVariables
     /// <summary>Returns the value of an expansion, or null if it is unknown.</summary>
     private string? ValueOf(Match match)
     {
-        if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, Line: 0, Column: 0, Unquoted: 0));
+        if (SideEffectPattern().IsMatch(match.Value))
+            ForgetNamesIn(new CibWord(match.Value, Line: 0, Column: 0, UnquotedLength: 0));
         var name = match.Groups["name"].Value;
-        var otherwise = match.Groups["default"];
-        Used.Add(name);
-        return otherwise.Success && _values.GetValueOrDefault(name, "") == ""
-            ? otherwise.Value
+        var defaultValue = match.Groups["default"];
+        UsedNames.Add(name);
+        return defaultValue.Success && _values.GetValueOrDefault(name, "") == ""
+            ? defaultValue.Value
             : _values.GetValueOrDefault(name);
     }
 
     [GeneratedRegex(@"^[A-Za-z_]\w*\+?=")]
-    private static partial Regex Assignment();
+    private static partial Regex AssignmentPattern();
 
     [GeneratedRegex(@"(?<![\w$])[A-Za-z_]\w*")]
-    private static partial Regex BareName();
+    private static partial Regex BareNamePattern();
 
     /// <summary>Matches an expansion that assigns a variable, such as <c>$((n++))</c> and <c>${n:=1}</c>.</summary>
     [GeneratedRegex(@"^\$(\(\(.*(\+\+|--|=)|\{\w+:?=)")]
-    private static partial Regex SideEffect();
+    private static partial Regex SideEffectPattern();
 
-    [GeneratedRegex($$"""\\[$`\\] | {{Expanded}}""", RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Expansion();
+    [GeneratedRegex($$"""\\[$`\\] | {{ExpansionSyntax}}""", RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex ExpansionPattern();
 
     /// <summary>
     /// Matches the next part of a word: a text in single quotes, an escaped character, an expansion, a placeholder, a
@@ -165,9 +168,9 @@ internal sealed partial class ShellVariables
     /// </summary>
     [GeneratedRegex(
         $$"""
-        \G(?: '[^']*' | \$'(?>\\.|[^'\\])*' | \\. | {{Expanded}} | {{ShellLexer.Placeholder}}
+        \G(?: '[^']*' | \$'(?>\\.|[^'\\])*' | \\. | {{ExpansionSyntax}} | {{ShellLexer.Placeholder}}
         | \{[\w.-]*,[\w.,-]*\} | \{\w+\.\.\w+\} | [^'"\\$`<{]+ | . )
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
-    private static partial Regex Part();
+    private static partial Regex WordPartPattern();
 }

@@ -11,7 +11,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) : IDisposable
 {
-    private const string Purpose = "probe";
+    private const string StagingPurpose = "probe";
 
     /// <summary>
     /// The largest database for which the backup is probed. A larger one is not new and empty, and its backup would
@@ -19,7 +19,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// </summary>
     private const long MaxProbedBytes = 1 << 30;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
 
     private readonly Stopwatch _sinceCheck = new();
     private CancellationTokenSource? _cancellation;
@@ -58,11 +58,11 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         }
 
         var settings = string.Join('\n', options.RestoreCommand, options.BackupCommand);
-        if (settings != _checkedSettings || (_check is { IsFaulted: true } && _sinceCheck.Elapsed > Pause))
+        if (settings != _checkedSettings || (_check is { IsFaulted: true } && _sinceCheck.Elapsed > RetryDelay))
         {
             Dispose();
             _cancellation = new CancellationTokenSource();
-            var work = new NewData(paths, server, _cancellation.Token);
+            var work = new DataJobSteps(paths, server, _cancellation.Token);
             _check = Background.Run(() => Check(options, record, work), wake);
             _checkedSettings = settings;
             _sinceCheck.Restart();
@@ -88,24 +88,24 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     }
 
     /// <summary>Throws if the archive has files or a backup of another database.</summary>
-    private void Check(ServerOptions options, DatabaseRecord record, NewData work)
+    private void Check(ServerOptions options, DatabaseRecord record, DataJobSteps work)
     {
-        var staged = new StagedData(paths, tablespaces: [], Purpose);
+        var staged = new StagedData(paths, tablespaces: [], StagingPurpose);
         try
         {
             var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);
             if (HasOwnSegment(archive, record)) return;
-            var found = FindFile(archive);
-            if (found is null && record.Former is null && HasForeignBackup(options, record.System, staged, work))
-                found = "a backup";
-            if (found is null) return;
+            var foreignItem = FindFile(archive);
+            if (foreignItem is null && record.Former is null && HasForeignBackup(options, record.System, staged, work))
+                foreignItem = "a backup";
+            if (foreignItem is null) return;
             // A backup of another major version cannot be restored.
             var hasChangedVersion = record.Former is not null || record.Procedure?.Goal.Task == DatabaseTask.Undo;
-            var restore = hasChangedVersion
+            var restoreAdvice = hasChangedVersion
                 ? ""
                 : $", or run 'ocf database restore {server.Context.Resource} latest' to get the other one";
             throw new IOException(
-                $"the archive has {found} of another database: give this one its own archive{restore}");
+                $"the archive has {foreignItem} of another database: give this one its own archive{restoreAdvice}");
         }
         finally
         {
@@ -122,18 +122,20 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// </summary>
     private bool HasOwnSegment(ArchiveReader archive, DatabaseRecord record)
     {
-        const int recent = 16, oldest = 1 << 20;
+        const int recentSegments = 16, maxSegments = 1 << 20;
         var control = ControlFile.Read(paths);
-        var history = new WalFolder(paths.Wal).HistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
+        var history =
+            new WalFolder(paths.Wal).ReadHistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
         // Repeat the last timeline, because the names are listed only up to the timeline before the last.
         var whole = new TimelineHistory([.. history.Ends, history.End]);
-        var segments = ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(oldest);
-        return segments.Where((_, age) => age < recent || int.IsPow2(age)).Any(IsOwnArchivedSegment);
+        var segments =
+            ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
+        return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
 
         bool IsOwnArchivedSegment(string name) =>
             archive.Fetch(name) is null
-            && ArchiveQueue.IsIntact(archive.Fetched, name)
-            && !ArchiveQueue.IsForeign(archive.Fetched, record.System, name);
+            && ArchiveQueue.IsIntact(archive.FetchedFile, name)
+            && !ArchiveQueue.IsForeign(archive.FetchedFile, record.System, name);
     }
 
     /// <summary>
@@ -149,7 +151,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         const int maxWaitingNames = 8;
         const string firstSegment = "000000010000000000000001";
         var queue = new ArchiveQueue(paths);
-        var waitingNames = queue.Files.Select(each => Path.GetFileName(each)).Concat(queue.Ready);
+        var waitingNames = queue.Files.Select(each => Path.GetFileName(each)).Concat(queue.ReadyNames);
         var candidates = waitingNames.Order(StringComparer.Ordinal).Take(maxWaitingNames).Append(firstSegment);
         return candidates.FirstOrDefault(name => archive.Fetch(name) is null);
     }
@@ -159,18 +161,19 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// its first timeline has no history file, and its early WAL may have expired. A backup that grows far beyond this
     /// database's size is not fetched to its end.
     /// </summary>
-    private bool HasForeignBackup(ServerOptions options, ulong system, StagedData staged, NewData work)
+    private bool HasForeignBackup(ServerOptions options, ulong system, StagedData staged, DataJobSteps work)
     {
         if (options.BackupCommand == "") return false;
         // Skip a database with tablespaces, because the backup command would overwrite them.
-        var sizes = new DataFolder(paths).Sizes(paths.Data);
+        var sizes = new DataFolder(paths).MeasureSizes(paths.Data);
         if (sizes.Length != 1 || sizes[0].Bytes > MaxProbedBytes) return false;
-        var own = sizes[0].Bytes;
+        var ownBytes = sizes[0].Bytes;
         var isLarger = false;
         try
         {
             new BaseBackups(paths, options, work)
-                .Fetch(new BaseBackup(DatabaseGoal.Latest), staged, own, bytes => isLarger |= bytes > 4 * own);
+                .Fetch(
+                    new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes => isLarger |= bytes > 4 * ownBytes);
             return ControlFile.Read(paths with { Data = staged.Data }).System != system;
         }
         catch (IOException)

@@ -9,16 +9,16 @@ namespace Ocf.PostgreSql;
 internal static partial class BackupLabel
 {
     /// <summary>Returns the position at which WAL replay must start for the backup in that data directory.</summary>
-    public static WalPosition StartIn(string data)
+    public static WalPosition ReadStart(string data)
     {
-        var match = Start().Match(ServerFiles.Read(Path.Combine(data, "backup_label")));
+        var match = StartLinePattern().Match(ServerFiles.Read(Path.Combine(data, "backup_label")));
         if (!match.Success) throw new IOException("the data has no backup_label, so it is no base backup");
-        var timeline = (int)WalText.Hex(match.Groups[2].Value);
-        return new WalPosition(timeline, WalText.LsnOf(match.Groups[1].Value));
+        var timeline = (int)WalText.ParseHex(match.Groups[2].Value);
+        return new WalPosition(timeline, WalText.ParseLsn(match.Groups[1].Value));
     }
 
     /// <summary>Whether the WAL of that history can be replayed on the backup in that folder.</summary>
-    public static bool IsIn(TimelineHistory? history, string data) => Has(history, StartIn(data));
+    public static bool IsInHistory(TimelineHistory? history, string data) => HistoryContains(history, ReadStart(data));
 
     /// <summary>
     /// Whether the backup was taken from a standby. Such a backup has no end-of-backup record; its control file gives
@@ -28,10 +28,10 @@ internal static partial class BackupLabel
         ServerFiles.Read(Path.Combine(data, "backup_label")).Contains("BACKUP FROM: standby");
 
     /// <summary>Whether the position lies within the history. An unknown (null) history contains any.</summary>
-    public static bool Has(TimelineHistory? history, WalPosition position) =>
+    public static bool HistoryContains(TimelineHistory? history, WalPosition position) =>
         history is null || history.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn);
 
     /// <summary>Captures the start LSN, and the timeline with which the name of its segment file begins.</summary>
     [GeneratedRegex(@"^START WAL LOCATION: (\S+) \(file ([0-9A-F]{8})")]
-    private static partial Regex Start();
+    private static partial Regex StartLinePattern();
 }

@@ -13,7 +13,7 @@ namespace Ocf.PostgreSql;
 internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0, ReplayOrigin? Origin = null);
 
 /// <summary>Chooses and fetches a base backup, with pgBackRest or by the operator's command.</summary>
-internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, NewData work)
+internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, DataJobSteps work)
 {
     private const int MicrosecondsPerSecond = 1_000_000;
 
@@ -34,11 +34,12 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         long time, ulong system, TimelineHistory? history, bool mayBeForeign = false, ulong endsBy = ulong.MaxValue)
     {
         if (options.Stanza == "") return new BaseBackup(time);
-        var all = List();
-        var isLost = mayBeForeign && !all.Exists(each => each.System == system);
+        var all = ListBackups();
+        var acceptsAnyDatabase = mayBeForeign && !all.Exists(each => each.System == system);
         var candidates = all
             .Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
-            .Where(each => isLost || (each.System == system && BackupLabel.Has(history, each.End)));
+            .Where(each =>
+                acceptsAnyDatabase || (each.System == system && BackupLabel.HistoryContains(history, each.End)));
         // A backup in which pgBackRest has found damaged pages sorts first, so it is the last resort.
         return candidates.OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
     }
@@ -47,22 +48,23 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// Fetches a backup and installs it as the new copy. The previous data must be cleared first, because tablespaces
     /// are written directly to their folders.
     /// </summary>
-    /// <param name="expected">The approximate size of the backup, used if its real size is unknown.</param>
-    /// <param name="spaces">Folders that are known to be tablespaces.</param>
-    public void Install(BaseBackup backup, long expected, IEnumerable<string> spaces)
+    /// <param name="estimatedBytes">The approximate size of the backup, used if its real size is unknown.</param>
+    /// <param name="tablespaces">Folders that are known to be tablespaces.</param>
+    public void Install(BaseBackup backup, long estimatedBytes, IEnumerable<string> tablespaces)
     {
         var staged = new StagedData(paths, tablespaces: []);
         try
         {
-            Fetch(backup, staged, expected);
+            Fetch(backup, staged, estimatedBytes);
         }
         finally
         {
             // The backup may have tablespaces that the primary lacks, and the next attempt must clear those too.
-            work.Mark(RebuildStage.Copying, staged.FindWrittenTablespaces());
+            work.WriteMark(RebuildStage.Copying, staged.FindWrittenTablespaces());
         }
 
-        var mark = work.Mark(RebuildStage.Repairing, spaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values));
+        var mark =
+            work.WriteMark(RebuildStage.Repairing, tablespaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values));
         work.Install(staged, mark);
     }
 
@@ -70,22 +72,23 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// Fetches a backup into the staging area. Only pgBackRest stages tablespaces; the operator's command writes them
     /// to their real folders.
     /// </summary>
-    /// <param name="expected">The approximate size of the backup, used if its real size is unknown.</param>
-    /// <param name="isTooLarge">See <see cref="NewData.RunWatching"/>.</param>
-    public void Fetch(BaseBackup backup, StagedData staged, long expected, Predicate<long>? isTooLarge = null)
+    /// <param name="estimatedBytes">The approximate size of the backup, used if its real size is unknown.</param>
+    /// <param name="isTooLarge">See <see cref="DataJobSteps.RunWithSizeProgress"/>.</param>
+    public void Fetch(BaseBackup backup, StagedData staged, long estimatedBytes, Predicate<long>? isTooLarge = null)
     {
         staged.Check();
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
-        var expectedBytes = backup.Bytes > 0 ? backup.Bytes : expected;
-        work.RunWatching(staged, expectedBytes, programs => RunTool(programs, backup, staged), isTooLarge);
-        var version = ServerPaths.VersionIn(staged.Data);
-        if (version != ServerPaths.VersionIn(paths.Home))
+        var expectedBytes = backup.Bytes > 0 ? backup.Bytes : estimatedBytes;
+        work.RunWithSizeProgress(
+            staged, expectedBytes, programs => RunRestoreTool(programs, backup, staged), isTooLarge);
+        var version = ServerPaths.ReadVersionFile(staged.Data);
+        if (version != ServerPaths.ReadVersionFile(paths.Home))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
                 : $"the backup is of PostgreSQL {version}: take a new one");
         // This throws if the fetched data is not a base backup.
-        BackupLabel.StartIn(staged.Data);
+        BackupLabel.ReadStart(staged.Data);
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         var wal = Path.Combine(staged.Data, "pg_wal");
         if (Disks.IsFolder(wal)) work.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
@@ -98,13 +101,13 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
 
     private static Dictionary<string, string> ParseTablespaces(JsonElement stanza)
     {
-        var spaces = stanza.GetProperty("backup")[0].GetProperty("tablespace");
-        if (spaces.ValueKind != JsonValueKind.Array) return [];
-        return spaces.EnumerateArray()
+        var tablespaces = stanza.GetProperty("backup")[0].GetProperty("tablespace");
+        if (tablespaces.ValueKind != JsonValueKind.Array) return [];
+        return tablespaces.EnumerateArray()
             .ToDictionary(each => $"{each.GetProperty("oid")}", each => $"{each.GetProperty("destination")}");
     }
 
-    private void RunTool(ServerPrograms programs, BaseBackup backup, StagedData staged)
+    private void RunRestoreTool(ServerPrograms programs, BaseBackup backup, StagedData staged)
     {
         if (options.Stanza != "")
         {
@@ -124,11 +127,11 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         var time = backup.Time >= DatabaseGoal.NoTime
             ? "latest"
             : DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture) + "Z";
-        var command = Placeholder().Replace(options.BackupCommand, each =>
+        var command = PlaceholderPattern().Replace(options.BackupCommand, each =>
             each.Value switch { "%d" => ArchiveTool.Quote(staged.Data), "%t" => time, _ => "%" });
         try
         {
-            programs.Run(ArchiveCommand.InShell(paths.Data, command, paths.Log));
+            programs.Run(ArchiveCommand.WrapInShell(paths.Data, command, paths.Log));
         }
         catch (IOException)
         {
@@ -137,17 +140,18 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     }
 
     /// <summary>Lists the backups of this major version, oldest first.</summary>
-    private List<(BaseBackup Backup, ulong System, WalPosition End, bool HasErrors)> List() => ReadInfo(stanza => (
-        from backup in stanza.GetProperty("backup").EnumerateArray()
-        from database in stanza.GetProperty("db").EnumerateArray()
-        where KeyOf(database) == KeyOf(backup.GetProperty("database"))
-            && database.GetProperty("version").GetString() == $"{ServerPaths.VersionIn(paths.Home)}"
-            // A backup of a stopped server has no WAL.
-            && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
-        let end = PositionOf(backup, "stop")
-        let found = ParseBackup(backup, end)
-        orderby found.Time
-        select (found, database.GetProperty("system-id").GetUInt64(), end, HasPageErrors(backup))).ToList());
+    private List<(BaseBackup Backup, ulong System, WalPosition End, bool HasErrors)> ListBackups() =>
+        ReadInfo(stanza => (
+            from backup in stanza.GetProperty("backup").EnumerateArray()
+            from database in stanza.GetProperty("db").EnumerateArray()
+            where KeyOf(database) == KeyOf(backup.GetProperty("database"))
+                && database.GetProperty("version").GetString() == $"{ServerPaths.ReadVersionFile(paths.Home)}"
+                // A backup of a stopped server has no WAL.
+                && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
+            let end = PositionOf(backup, "stop")
+            let found = ParseBackup(backup, end)
+            orderby found.Time
+            select (found, database.GetProperty("system-id").GetUInt64(), end, HasPageErrors(backup))).ToList());
 
     private static BaseBackup ParseBackup(JsonElement backup, WalPosition end) => new(
         Time: backup.GetProperty("timestamp").GetProperty("stop").GetInt64() * MicrosecondsPerSecond,
@@ -164,15 +168,15 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// <summary>Returns where the backup's WAL begins or ends. A segment's name begins with its timeline.</summary>
     /// <param name="edge">Either <c>start</c> or <c>stop</c>.</param>
     private static WalPosition PositionOf(JsonElement backup, string edge) => new(
-        (int)WalText.Hex($"{backup.GetProperty("archive").GetProperty(edge)}"[..8]),
-        WalText.LsnOf($"{backup.GetProperty("lsn").GetProperty(edge)}"));
+        (int)WalText.ParseHex($"{backup.GetProperty("archive").GetProperty(edge)}"[..8]),
+        WalText.ParseLsn($"{backup.GetProperty("lsn").GetProperty(edge)}"));
 
     /// <summary>Runs <c>pgbackrest info</c>, and passes the JSON of the stanza to the given parser.</summary>
     private T ReadInfo<T>(Func<JsonElement, T> readStanza, params string[] arguments)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(work.Cancellation);
-        limit.CancelAfter(ListTimeout);
-        var lines = RunPgBackRest(new ServerPrograms(paths, limit.Token), [.. arguments, "--output=json", "info"]);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(work.Cancellation);
+        timeout.CancelAfter(ListTimeout);
+        var lines = RunPgBackRest(new ServerPrograms(paths, timeout.Token), [.. arguments, "--output=json", "info"]);
         try
         {
             using var json = JsonDocument.Parse(lines.FindLast(each => each.StartsWith('[')) ?? "");
@@ -191,7 +195,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         string? error = null;
         try
         {
-            return programs.Run(Note, ["pgbackrest", $"--stanza={options.Stanza}", .. arguments]);
+            return programs.Run(CaptureError, ["pgbackrest", $"--stanza={options.Stanza}", .. arguments]);
         }
         catch (IOException) when (error is not null)
         {
@@ -199,7 +203,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         }
 
         // Remembers the first error message, and leaves every line in the output.
-        bool Note(string line)
+        bool CaptureError(string line)
         {
             if (line.Split("ERROR: ", 2) is [_, var text]) error ??= text;
             return false;
@@ -207,5 +211,5 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     }
 
     [GeneratedRegex("%[dt%]")]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderPattern();
 }

@@ -11,8 +11,8 @@ namespace Ocf.PostgreSql;
 /// <param name="paths">The paths of the new version.</param>
 internal sealed partial class CarriedFiles(ServerPaths paths)
 {
-    private const string Heading = "# Ocf has carried the following lines over from the former major version.\n";
-    private const string Ending = "# Here they end.\n";
+    private const string BlockStart = "# Ocf has carried the following lines over from the former major version.\n";
+    private const string BlockEnd = "# Here they end.\n";
 
     private string Folder => paths.InHome("carried");
 
@@ -25,31 +25,31 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
     public string Settings => ServerFiles.Read(SettingsFile) + ServerFiles.Read($"{Folder}/data/postgresql.auto.conf");
 
     /// <summary>Copies the old version's configuration into the holding folder, which is emptied first.</summary>
-    public void Collect(NodeConfiguration own, string port)
+    public void Collect(NodeConfiguration source, string port)
     {
         Discard();
         var programs = new ServerPrograms(paths);
         DurableFile.CreateDirectory($"{Folder}/data");
         DurableFile.CreateDirectory($"{Folder}/rules");
         // The data directory gets this mode, which may let a group read it.
-        programs.Run("chmod", $"--reference={own.Paths.Data}", $"{Folder}/data");
-        foreach (var entry in own.DataEntries) programs.Run("cp", "-a", entry, $"{Folder}/data");
-        if (own.RelativeLogFolder is { } logs) Directory.CreateDirectory(Path.Combine($"{Folder}/data", logs));
+        programs.Run("chmod", $"--reference={source.Paths.Data}", $"{Folder}/data");
+        foreach (var entry in source.DataEntries) programs.Run("cp", "-a", entry, $"{Folder}/data");
+        if (source.RelativeLogFolder is { } logs) Directory.CreateDirectory(Path.Combine($"{Folder}/data", logs));
         var carried = paths with { Data = $"{Folder}/data" };
         ServerLimits.RemoveNote(carried);
-        if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => own.Relocate(text, paths));
+        if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => source.Relocate(text, paths));
 
         // If both versions use the same configuration file, neither its settings nor its neighbours need copying.
-        var isShared = own.Paths.Config == paths.Config;
+        var isShared = source.Paths.Config == paths.Config;
         if (!isShared)
         {
-            foreach (var entry in own.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
+            foreach (var entry in source.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
         }
 
-        foreach (var (name, file) in own.RuleFiles.Where(each => File.Exists(each.Value)))
+        foreach (var (name, file) in source.RuleFiles.Where(each => File.Exists(each.Value)))
             DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
         programs.Run("sync", "--file-system", Folder);
-        var settings = isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n";
+        var settings = isShared ? "" : $"{source.Relocate(source.Settings, paths)}port = {port}\n";
         ServerFiles.WriteIfChanged(SettingsFile, settings);
     }
 
@@ -61,7 +61,7 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         if (!AreWaiting) return;
         var programs = new ServerPrograms(paths);
         programs.Run("cp", "-a", "--remove-destination", $"{Folder}/data/.", paths.Data);
-        foreach (var file in ServerFiles.EntriesOf($"{Folder}/rules"))
+        foreach (var file in ServerFiles.ListEntries($"{Folder}/rules"))
             programs.Run("cp", "-a", "--remove-destination", file, paths.ConfigFolder);
         var settings = ServerFiles.Read(SettingsFile, Encoding.Latin1);
         if (settings != "") ServerFiles.Edit(paths.Config, text => WithSettings(text, settings));
@@ -75,11 +75,11 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
     public static string WithSettings(string config, string settings)
     {
         // Remove the block that an earlier call has inserted.
-        if (config.Split(Heading, 2) is [var before, var rest]) config = before + rest.Split(Ending, 2)[^1];
+        if (config.Split(BlockStart, 2) is [var before, var rest]) config = before + rest.Split(BlockEnd, 2)[^1];
         config = config.TrimEnd('\n') + '\n';
-        var firstInclude = Include().Match(config);
-        var at = firstInclude.Success ? firstInclude.Index : config.Length;
-        return config.Insert(at, Heading + settings + Ending);
+        var firstInclude = IncludePattern().Match(config);
+        var insertAt = firstInclude.Success ? firstInclude.Index : config.Length;
+        return config.Insert(insertAt, BlockStart + settings + BlockEnd);
     }
 
     public void Discard()
@@ -88,5 +88,5 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
     }
 
     [GeneratedRegex(@"^[ \t]*include", RegexOptions.Multiline)]
-    private static partial Regex Include();
+    private static partial Regex IncludePattern();
 }

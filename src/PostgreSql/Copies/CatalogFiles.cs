@@ -28,7 +28,7 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
     /// Byte offsets in a page of <c>pd_lower</c>, <c>pd_special</c> and the item pointers, and in a row of
     /// <c>t_hoff</c>.
     /// </summary>
-    private const int LowerAt = 12, SpecialAt = 16, FirstItemAt = 24, RowHeaderSizeAt = 22;
+    private const int LowerOffset = 12, SpecialOffset = 16, FirstItemOffset = 24, HeaderSizeOffset = 22;
 
     /// <summary>
     /// Whether the catalogs hold no user objects. A dropped object counts as one until it is vacuumed, and so does
@@ -39,24 +39,24 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         get
         {
             // A new server has exactly three databases: template0, template1 and postgres.
-            var databases = Numbered(paths.InData("base"));
+            var databases = ListNumberedEntries(paths.InData("base"));
             if (databases is not [var first, _, _]) return false;
             // An object created in single-user mode gets a low OID, so only its additional files reveal it.
-            return databases.All(each => Numbered(each).Length == Numbered(first).Length)
-                && databases.All(each => NumberOf(each) < FirstUserOid)
-                && databases.Append(paths.InData("global")).SelectMany(Numbered).All(IsBuiltIn);
+            return databases.All(each => ListNumberedEntries(each).Length == ListNumberedEntries(first).Length)
+                && databases.All(each => OidOf(each) < FirstUserOid)
+                && databases.Append(paths.InData("global")).SelectMany(ListNumberedEntries).All(IsBuiltIn);
         }
     }
 
-    private static string[] Numbered(string folder) =>
-        Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
+    private static string[] ListNumberedEntries(string folder) =>
+        Array.FindAll(ServerFiles.ListEntries(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
 
-    private static uint NumberOf(string path) =>
+    private static uint OidOf(string path) =>
         uint.TryParse(Path.GetFileName(path), out var number) ? number : uint.MaxValue;
 
     private bool IsBuiltIn(string file)
     {
-        var relation = NumberOf(file);
+        var relation = OidOf(file);
         if (relation >= FirstUserOid) return false;
         if (relation is LongStatistics or >= FirstUnpinnedOid) return true;
         using var stream = File.OpenRead(file);
@@ -64,7 +64,7 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         while (stream.ReadAtLeast(page, pageSize, throwOnEndOfStream: false) == pageSize)
         {
             // Only an index keeps data of its own at the end of a page.
-            var special = BitConverter.ToUInt16(page, SpecialAt);
+            var special = BitConverter.ToUInt16(page, SpecialOffset);
             if (special > 0 && special < pageSize) return true;
             if (!HasOnlyOidsBelow(relation == LargeObjects ? 0 : FirstUserOid, page)) return false;
         }
@@ -78,17 +78,18 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
     /// </summary>
     private static bool HasOnlyOidsBelow(uint limit, byte[] page)
     {
-        var end = Math.Min(BitConverter.ToUInt16(page, LowerAt), page.Length);
-        for (var at = FirstItemAt; at + sizeof(uint) <= end; at += sizeof(uint))
+        var end = Math.Min(BitConverter.ToUInt16(page, LowerOffset), page.Length);
+        for (var offset = FirstItemOffset; offset + sizeof(uint) <= end; offset += sizeof(uint))
         {
             // An item pointer has the row's offset in its low 15 bits, and the row's length in its high 15 bits.
-            var item = BitConverter.ToInt32(page, at);
+            var item = BitConverter.ToInt32(page, offset);
             var start = item & 0x7fff;
             var length = item >>> 17;
             if (length == 0) continue;
-            if (length <= RowHeaderSizeAt || start + length > page.Length) return false;
-            var header = page[start + RowHeaderSizeAt];
-            if (header + sizeof(uint) > length || BitConverter.ToUInt32(page, start + header) >= limit) return false;
+            if (length <= HeaderSizeOffset || start + length > page.Length) return false;
+            var headerSize = page[start + HeaderSizeOffset];
+            if (headerSize + sizeof(uint) > length || BitConverter.ToUInt32(page, start + headerSize) >= limit)
+                return false;
         }
 
         return true;

@@ -20,7 +20,7 @@ internal sealed class DataFolder(ServerPaths paths)
     /// <summary>The cached end of the WAL, and the control file for which it was found.</summary>
     private (ControlFile? For, WalEnd? End) _wal;
 
-    private bool _mayHaveProcesses = true, _isRenewed;
+    private bool _mayHaveHungProcesses = true, _isIdRenewed;
 
     public ulong SegmentSize => Control.SegmentSize;
 
@@ -31,17 +31,17 @@ internal sealed class DataFolder(ServerPaths paths)
     /// The id of this copy: the content of the id file combined with that file's creation time. A restored backup has
     /// the same content but older data, and must not be mistaken for the copy that acknowledged a write.
     /// </summary>
-    public ulong Id => WalText.Hex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
+    public ulong Id => WalText.ParseHex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
 
     /// <summary>
     /// Whether the directory holds a freshly created, unused database, such as Debian's package leaves on each node.
     /// This requires a clean stop, because only then are the catalog files current.
     /// </summary>
-    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && IsAtRest
+    public bool IsPristine => paths.HasData && !File.Exists(IdFile) && IsCleanlyShutDown
         && new CatalogFiles(paths, (int)Control.NumberOf("Database block size")).HaveOnlyBuiltInObjects;
 
     /// <summary>Whether the server was stopped cleanly as a primary and has not run since.</summary>
-    public bool IsAtRest => Control.State == "shut down";
+    public bool IsCleanlyShutDown => Control.State == "shut down";
 
     /// <summary>
     /// Whether any unlogged relation has rows. They would be lost, because each start as a standby resets such a
@@ -67,7 +67,7 @@ internal sealed class DataFolder(ServerPaths paths)
 
     /// <summary>Returns the size of the data directory and of each tablespace, excluding the WAL.</summary>
     /// <param name="data">The path under which to list the data directory.</param>
-    public (string Folder, long Bytes)[] Sizes(string data) =>
+    public (string Folder, long Bytes)[] MeasureSizes(string data) =>
     [
         (data, OwnedFiles.Data(paths.Data).Bytes),
         .. OwnedFiles.TablespacesOf(paths.Data).Values.Select(each => (each, OwnedFiles.Tablespace(each, paths).Bytes)),
@@ -91,8 +91,8 @@ internal sealed class DataFolder(ServerPaths paths)
     /// <summary>Returns the state of the copy while its server is stopped. Gives it an id if it needs one.</summary>
     public LocalCopy Observe()
     {
-        _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).FindHung() is not [];
-        if (_mayHaveProcesses)
+        _mayHaveHungProcesses = _mayHaveHungProcesses && new Postmaster(paths).FindHung() is not [];
+        if (_mayHaveHungProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
         if (ReplacementMark.Read(paths) is not null) return new LocalCopy(Streams: [], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
@@ -100,7 +100,7 @@ internal sealed class DataFolder(ServerPaths paths)
         if (!paths.HasData || IsPristine)
             return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
         // A restore may overwrite files in place, which preserves the creation time of the id file.
-        if (!File.Exists(IdFile) || (!_isRenewed && File.Exists(paths.InData("backup_label")))) RenewId();
+        if (!File.Exists(IdFile) || (!_isIdRenewed && File.Exists(paths.InData("backup_label")))) RenewId();
         if (_parts.FindMissing(Id) is { } missing) return Incomplete(missing);
         if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")
             return Partial("it has replayed WAL while a disk was missing, and needs a new copy");
@@ -110,7 +110,7 @@ internal sealed class DataFolder(ServerPaths paths)
         return LocalCopy.Empty with
         {
             Data = CopyData.Whole, System = Control.System, Id = Id, NewestTimeline = wal.NewestTimeline,
-            Position = end, IsFinal = true, Forks = wal.HistoryUpTo(end).LastForks,
+            Position = end, IsFinal = true, Forks = wal.ReadHistoryUpTo(end).LastForks,
         };
     }
 
@@ -118,7 +118,7 @@ internal sealed class DataFolder(ServerPaths paths)
     /// Checks that the copy under a running server still has all its folders, and returns null if so. A primary's
     /// writes to a missing folder fail, but a standby's go to new files, which are lost when the real folder returns.
     /// </summary>
-    public LocalCopy? ObserveLoss(bool isPrimary)
+    public LocalCopy? DetectMissingFolder(bool isPrimary)
     {
         // Wait briefly, because DROP TABLESPACE removes the folder a moment before its link.
         string? missing = null;
@@ -137,7 +137,7 @@ internal sealed class DataFolder(ServerPaths paths)
     public void RenewId()
     {
         ServerFiles.WriteIfChanged(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
-        _isRenewed = true;
+        _isIdRenewed = true;
     }
 
     private static LocalCopy Partial(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);

@@ -18,7 +18,7 @@ internal sealed class DataParts(ServerPaths paths)
     /// </summary>
     private string ListFile => paths.InHome("parts");
 
-    private string[] Listed => ServerFiles.Read(ListFile).Split('\n');
+    private string[] RecordedLines => ServerFiles.Read(ListFile).Split('\n');
 
     /// <summary>Whether the data directory is on another device than the agent's own folder.</summary>
     private bool IsMounted => Libc.IdentityOf(paths.Data)?.Device is { } device
@@ -28,7 +28,7 @@ internal sealed class DataParts(ServerPaths paths)
     /// Checks an empty data directory. Returns the reason why a new copy would go to the wrong disk, or null if it
     /// would not.
     /// </summary>
-    public string? FindUnmounted() => Listed.Contains(Mounted) && !IsMounted
+    public string? FindUnmounted() => RecordedLines.Contains(Mounted) && !IsMounted
         ? $"{paths.Data} is no longer on a disk of its own: mount that, or delete {ListFile} for a new copy there"
         : null;
 
@@ -40,19 +40,19 @@ internal sealed class DataParts(ServerPaths paths)
     public string? FindMissing(ulong id)
     {
         if (!Directory.Exists(Path.Combine(paths.Wal, "archive_status")) && !new WalFolder(paths.Wal).HasSegments)
-            return Missing(paths.Wal);
-        var known = Listed is [var owner, .. var rest] && owner == $"{id:x16}" ? rest : [];
+            return DescribeMissing(paths.Wal);
+        var recordedLines = RecordedLines is [var recordedId, .. var rest] && recordedId == $"{id:x16}" ? rest : [];
         List<string> lines = [$"{id:x16}", IsMounted ? Mounted : ""];
-        foreach (var (place, folder) in Parts())
+        foreach (var (path, folder) in ListParts())
         {
-            if (folder is null) return Missing(place);
-            var name = $"{Path.GetFileName(place)} ";
-            var before = Array.Find(known, each => each.StartsWith(name, StringComparison.Ordinal));
-            if (before is null) CopyUp(folder);
-            var current = $"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}";
+            if (folder is null) return DescribeMissing(path);
+            var prefix = $"{Path.GetFileName(path)} ";
+            var recorded = Array.Find(recordedLines, each => each.StartsWith(prefix, StringComparison.Ordinal));
+            if (recorded is null) CopyUp(folder);
+            var current = $"{prefix}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}";
             lines.Add(current);
-            if (before is not null && before != current && !IsRenumbered(folder, before))
-                return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
+            if (recorded is not null && recorded != current && !IsRenumbered(folder, recorded))
+                return $"{TargetOf(path)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
 
@@ -66,16 +66,16 @@ internal sealed class DataParts(ServerPaths paths)
     /// <summary>
     /// Lists <c>base</c> and each tablespace link, with the folder that holds its data, or null if that is missing.
     /// </summary>
-    private IEnumerable<(string Place, string? Folder)> Parts()
+    private IEnumerable<(string Place, string? Folder)> ListParts()
     {
         var databases = paths.InData("base");
-        yield return (databases, ServerFiles.EntriesOf(databases) is [] ? null : databases);
-        var own = $"PG_{ServerPaths.VersionIn(paths.Data)}_*";
-        foreach (var link in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Order(StringComparer.Ordinal))
+        yield return (databases, ServerFiles.ListEntries(databases) is [] ? null : databases);
+        var versionPattern = $"PG_{ServerPaths.ReadVersionFile(paths.Data)}_*";
+        foreach (var link in ServerFiles.ListEntries(paths.InData("pg_tblspc")).Order(StringComparer.Ordinal))
         {
             if (new FileInfo(link).LinkTarget is null) continue;
             var versionFolder = Directory.Exists(link)
-                ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
+                ? Directory.GetDirectories(link, versionPattern, new EnumerationOptions()).Max(StringComparer.Ordinal)
                 : null;
             yield return (link, versionFolder);
         }
@@ -109,8 +109,8 @@ internal sealed class DataParts(ServerPaths paths)
         }
     }
 
-    private static string TargetOf(string place) => new FileInfo(place).LinkTarget ?? place;
+    private static string TargetOf(string path) => new FileInfo(path).LinkTarget ?? path;
 
-    private string Missing(string place) =>
-        $"its files in {TargetOf(place)} are missing: mount that disk, or move {paths.Data} away for a new copy";
+    private string DescribeMissing(string path) =>
+        $"its files in {TargetOf(path)} are missing: mount that disk, or move {paths.Data} away for a new copy";
 }

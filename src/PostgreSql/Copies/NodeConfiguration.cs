@@ -6,19 +6,19 @@ namespace Ocf.PostgreSql;
 /// Reads this node's own PostgreSQL settings and authentication rules, and finds the files that they refer to. It works
 /// without a server, because a node that was down during an upgrade no longer runs a server of the old version.
 /// </summary>
-/// <param name="common">The settings of the cluster file, which may name this node's files too.</param>
-internal sealed partial class NodeConfiguration(ServerPaths paths, string common)
+/// <param name="clusterSettings">The settings of the cluster file, which may name this node's files too.</param>
+internal sealed partial class NodeConfiguration(ServerPaths paths, string clusterSettings)
 {
     /// <summary>
     /// The size limit for a file that no setting refers to. A larger one is more likely a log or a dump than a
     /// certificate.
     /// </summary>
-    private const long MaxUnnamedBytes = 1 << 20;
+    private const long MaxUnreferencedBytes = 1 << 20;
 
     /// <summary>Settings that are not carried over, because they would point to the files of the old version.</summary>
-    private static readonly string[] Places = ["hba_file", "ident_file", "external_pid_file"];
+    private static readonly string[] VersionPathSettings = ["hba_file", "ident_file", "external_pid_file"];
 
-    private readonly List<Assignment> _own = ConfigurationText.Read(paths.Config);
+    private readonly List<Assignment> _nodeSettings = ConfigurationText.Read(paths.Config);
 
     public ServerPaths Paths => paths;
 
@@ -27,24 +27,24 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     /// file, which is among the <c>DataEntries</c>.
     /// </summary>
     public string Settings => string.Concat(
-        from line in _own
+        from line in _nodeSettings
         let name = line.Name.ToLowerInvariant()
-        where !ServerSettings.IsOwned(name) && !Places.Contains(name) && !IsDebiansName(line)
-        select OperatorSettings.LineOf(name, line.Value));
+        where !ServerSettings.IsOwned(name) && !VersionPathSettings.Contains(name) && !IsDebianClusterName(line)
+        select OperatorSettings.FormatLine(name, line.Value));
 
     /// <summary>The paths of the files with the rules, by their usual names.</summary>
     public Dictionary<string, string> RuleFiles => new()
     {
-        ["pg_hba.conf"] = All.ValueOf("hba_file") ?? $"{paths.ConfigFolder}/pg_hba.conf",
-        ["pg_ident.conf"] = All.ValueOf("ident_file") ?? $"{paths.ConfigFolder}/pg_ident.conf",
+        ["pg_hba.conf"] = AllSettings.ValueOf("hba_file") ?? $"{paths.ConfigFolder}/pg_hba.conf",
+        ["pg_ident.conf"] = AllSettings.ValueOf("ident_file") ?? $"{paths.ConfigFolder}/pg_ident.conf",
     };
 
     /// <summary>The operator's small files in the data directory, and whatever a setting names there.</summary>
     public string[] DataEntries =>
     [
-        .. OwnedFiles.OthersIn(paths.Data)
+        .. OwnedFiles.OperatorEntriesIn(paths.Data)
             .Except([paths.Config, .. RuleFiles.Values])
-            .Where(entry => IsSmallFile(entry) || IsNamed(entry, mayBeRelative: true)),
+            .Where(entry => IsSmallFile(entry) || IsReferenced(entry, mayBeRelative: true)),
     ];
 
     /// <summary>
@@ -55,10 +55,11 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     {
         get
         {
-            var included = RuleFiles.Values.SelectMany(file => IncludedBy(file, depth: 0));
-            string[] inConfigFolder = paths.ConfigFolder == paths.Data ? [] : ServerFiles.EntriesOf(paths.ConfigFolder);
+            var included = RuleFiles.Values.SelectMany(file => FindIncludedEntries(file, depth: 0));
+            string[] inConfigFolder =
+                paths.ConfigFolder == paths.Data ? [] : ServerFiles.ListEntries(paths.ConfigFolder);
             var referenced = inConfigFolder
-                .Where(entry => IsNamed(entry, mayBeRelative: false) || Path.GetFileName(entry) == "environment");
+                .Where(entry => IsReferenced(entry, mayBeRelative: false) || Path.GetFileName(entry) == "environment");
             return [.. included.Union(referenced).Except([paths.Config, .. RuleFiles.Values])];
         }
     }
@@ -71,7 +72,7 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     {
         get
         {
-            var folder = All.ValueOf("log_directory")?.Replace($"{paths.Data}/", "");
+            var folder = AllSettings.ValueOf("log_directory")?.Replace($"{paths.Data}/", "");
             if (folder is null) return null;
             var isNestedInData = folder.Contains('/') && !Path.IsPathRooted(folder) && !folder.Contains("..");
             return isNestedInData ? folder : null;
@@ -79,28 +80,32 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     }
 
     /// <summary>The settings of this node's files, the cluster file and <c>ALTER SYSTEM</c>, in that order.</summary>
-    private List<Assignment> All =>
-        field ??= [.. _own, .. ConfigurationText.Parse(common), .. ConfigurationText.Read(paths.AutoConfig)];
+    private List<Assignment> AllSettings =>
+        field ??= [.. _nodeSettings, .. ConfigurationText.Parse(clusterSettings),
+            .. ConfigurationText.Read(paths.AutoConfig)];
 
     /// <summary>Rewrites the absolute paths in the settings to point to the folders of the new version.</summary>
     public string Relocate(string settings, ServerPaths next) =>
         settings.Replace($"{paths.Data}/", $"{next.Data}/").Replace($"{paths.ConfigFolder}/", $"{next.ConfigFolder}/");
 
-    private static bool IsSmallFile(string path) => new FileInfo(path) is { Exists: true, Length: <= MaxUnnamedBytes };
+    private static bool IsSmallFile(string path) =>
+        new FileInfo(path) is { Exists: true, Length: <= MaxUnreferencedBytes };
 
     /// <summary>
     /// Returns the entries next to a rule file that it refers to through includes or name lists, recursively.
     /// </summary>
-    private static IEnumerable<string> IncludedBy(string file, int depth)
+    private static IEnumerable<string> FindIncludedEntries(string file, int depth)
     {
         const int maxDepth = 10;
         var folder = Path.GetDirectoryName(file) ?? "/";
-        var rules = Comment().Replace(ServerFiles.Peek(file), "");
+        var rules = Comment().Replace(ServerFiles.ReadIfAccessible(file), "");
         var names = RuleInclusion().Matches(rules)
             .Select(each => FirstPartOf(each.Groups["path"].Value))
             .Where(name => name is not ("" or ".."));
         var entries = names.Select(name => Path.Combine(folder, name)).Where(Path.Exists).ToList();
-        return depth == maxDepth ? entries : entries.Concat(entries.SelectMany(each => IncludedBy(each, depth + 1)));
+        return depth == maxDepth
+            ? entries
+            : entries.Concat(entries.SelectMany(each => FindIncludedEntries(each, depth + 1)));
     }
 
     /// <summary>Returns the first component of a relative path, or an empty string for an absolute path.</summary>
@@ -110,15 +115,15 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     /// Whether the line sets Debian's default <c>cluster_name</c>, which is derived from the folder and so contains the
     /// version.
     /// </summary>
-    private bool IsDebiansName(Assignment line) =>
+    private bool IsDebianClusterName(Assignment line) =>
         line.Sets("cluster_name") && paths.Config.EndsWith($"/{line.Value}/postgresql.conf", StringComparison.Ordinal);
 
     /// <summary>
     /// Whether a setting refers to that file or folder. A relative path in a setting or a command is relative to the
     /// data directory.
     /// </summary>
-    private bool IsNamed(string entry, bool mayBeRelative) => All
-        .Where(line => PathSetting().IsMatch(line.Name) && !Places.Any(line.Sets))
+    private bool IsReferenced(string entry, bool mayBeRelative) => AllSettings
+        .Where(line => PathSetting().IsMatch(line.Name) && !VersionPathSettings.Any(line.Sets))
         .SelectMany(line => WordSeparator().Split(line.Value).Append(line.Value))
         .Any(word => $"{word}/".StartsWith($"{entry}/", StringComparison.Ordinal)
             || (mayBeRelative && FirstPartOf(word) == Path.GetFileName(entry)));

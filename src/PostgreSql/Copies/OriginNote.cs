@@ -8,22 +8,22 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class OriginNote(ServerPaths paths)
 {
-    private CopyOrigin? _known;
+    private CopyOrigin? _cached;
 
     public CopyOrigin Origin =>
-        _known ??= Enum.TryParse<CopyOrigin>(ServerFiles.Read(NoteFile), out var origin) ? origin : CopyOrigin.None;
+        _cached ??= Enum.TryParse<CopyOrigin>(ServerFiles.Read(NoteFile), out var origin) ? origin : CopyOrigin.None;
 
     private string NoteFile => paths.InHome("origin");
 
     public void Write(CopyOrigin origin)
     {
         ServerFiles.WriteIfChanged(NoteFile, $"{origin}");
-        _known = origin;
+        _cached = origin;
     }
 
     public void Remove()
     {
         if (Origin != CopyOrigin.None) DurableFile.Delete(NoteFile);
-        _known = CopyOrigin.None;
+        _cached = CopyOrigin.None;
     }
 }

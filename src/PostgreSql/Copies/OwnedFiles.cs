@@ -8,9 +8,9 @@ namespace Ocf.PostgreSql;
 /// are recognised by name. Any other file belongs to the operator, and is never opened, moved or deleted. Symbolic
 /// links are not followed.
 /// </summary>
-/// <param name="Names">Returns whether PostgreSQL owns a path, given relative to the top folder.</param>
-/// <param name="Below">The path from the top folder to <paramref name="Folder"/>.</param>
-internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Names, string Below = "")
+/// <param name="IsOwnedPath">Returns whether PostgreSQL owns a path, given relative to the top folder.</param>
+/// <param name="RelativePrefix">The path from the top folder to <paramref name="Folder"/>.</param>
+internal sealed partial record OwnedFiles(string Folder, Func<string, bool> IsOwnedPath, string RelativePrefix = "")
 {
     /// <summary>A pattern for the files of a database or of <c>global</c>, such as <c>16384_fsm.1</c>.</summary>
     private const string Relations = @"(/((t\d+_)?\d+(_fsm|_vm|_init)?(\.\d+)?|PG_VERSION|pg_control"
@@ -23,14 +23,15 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
     private const string WalFile = @"([0-9A-F]{24}(\.partial|\.[0-9A-F]{8}\.backup)?|[0-9A-F]{8}\.history)";
 
     /// <summary>The disk space that the owned files occupy, including those in subfolders.</summary>
-    public long Bytes => Owned.Sum(each => Disks.IsFolder(each) ? In(each).Bytes : Libc.AllocatedBytesOf(each));
+    public long Bytes =>
+        OwnedEntries.Sum(each => Disks.IsFolder(each) ? Subfolder(each).Bytes : Libc.AllocatedBytesOf(each));
 
-    public bool HasFiles => Owned.Any(each => !Disks.IsFolder(each) || In(each).HasFiles);
+    public bool HasFiles => OwnedEntries.Any(each => !Disks.IsFolder(each) || Subfolder(each).HasFiles);
 
-    private string[] Owned => Array.FindAll(ServerFiles.EntriesOf(Folder), Owns);
+    private string[] OwnedEntries => Array.FindAll(ServerFiles.ListEntries(Folder), Owns);
 
     private bool OwnsAll =>
-        ServerFiles.EntriesOf(Folder).All(each => Owns(each) && (!Disks.IsFolder(each) || In(each).OwnsAll));
+        ServerFiles.ListEntries(Folder).All(each => Owns(each) && (!Disks.IsFolder(each) || Subfolder(each).OwnsAll));
 
     /// <summary>
     /// PostgreSQL's files in a data directory. This excludes <c>pg_wal</c>, and also <c>pg_stat_tmp</c>, which has no
@@ -45,28 +46,28 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
     /// </summary>
     public static OwnedFiles Tablespace(string folder, ServerPaths paths)
     {
-        var own = $"PG_{ServerPaths.VersionIn(paths.Home)}_";
+        var versionPrefix = $"PG_{ServerPaths.ReadVersionFile(paths.Home)}_";
         return new(folder, name =>
-            name.StartsWith(own, StringComparison.Ordinal) && DataNames().IsMatch($"pg_tblspc/0/{name}"));
+            name.StartsWith(versionPrefix, StringComparison.Ordinal) && DataNames().IsMatch($"pg_tblspc/0/{name}"));
     }
 
     /// <summary>
     /// Whether the entry may exist in a data directory that counts as empty. That directory may be a mount point, and
     /// its WAL location may already be prepared.
     /// </summary>
-    public static bool MayPrecedeData(string entry) =>
-        Path.GetFileName(entry) is RepairAccess.LostAndFound or "pg_wal" or Disks.KeptName;
+    public static bool IsAllowedWhenEmpty(string entry) =>
+        Path.GetFileName(entry) is RepairAccess.LostAndFound or "pg_wal" or Disks.AgentFolderName;
 
     /// <summary>The operator's entries of a data directory, such as configuration and certificates.</summary>
-    public static string[] OthersIn(string data) => Array.FindAll(
-        ServerFiles.EntriesOf(data), each => !Data(data).Owns(each) && !MayPrecedeData(each));
+    public static string[] OperatorEntriesIn(string data) => Array.FindAll(
+        ServerFiles.ListEntries(data), each => !Data(data).Owns(each) && !IsAllowedWhenEmpty(each));
 
     /// <summary>The folders of the tablespaces of a data directory, by their OIDs.</summary>
     public static Dictionary<string, string> TablespacesOf(string data)
     {
         var linkFolder = Path.Combine(data, "pg_tblspc");
         var tablespaces =
-            from link in ServerFiles.EntriesOf(linkFolder)
+            from link in ServerFiles.ListEntries(linkFolder)
             let target = new FileInfo(link).LinkTarget
             where target is not null && Path.GetFileName(link).All(char.IsAsciiDigit)
             select (Path.GetFileName(link), Path.GetFullPath(target, linkFolder));
@@ -79,18 +80,18 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
     /// </summary>
     public void CheckCanMove()
     {
-        foreach (var folder in Owned.Where(Disks.IsFolder))
+        foreach (var folder in OwnedEntries.Where(Disks.IsFolder))
         {
             if (Disks.MountOf(folder) != Disks.MountOf(Folder))
                 throw new IOException($"{folder} is a mount point, which a repair cannot move: "
                     + "mount only the data directory, pg_wal, or the location of a tablespace");
-            In(folder).CheckCanMove();
+            Subfolder(folder).CheckCanMove();
         }
     }
 
-    public OwnedFiles Without(string name) => this with { Names = each => each != name && Names(each) };
+    public OwnedFiles Without(string name) => this with { IsOwnedPath = each => each != name && IsOwnedPath(each) };
 
-    public OwnedFiles Only(string name) => this with { Names = each => each == name };
+    public OwnedFiles Only(string name) => this with { IsOwnedPath = each => each == name };
 
     /// <summary>
     /// Moves the files by renaming them, which needs no disk space. Folders that already exist in the target are
@@ -98,21 +99,21 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
     /// </summary>
     public void MoveTo(string target)
     {
-        if (Owned is not [_, ..] entries) return;
+        if (OwnedEntries is not [_, ..] entries) return;
         DurableFile.CreateDirectory(target);
         foreach (var entry in entries)
         {
-            var moved = Path.Combine(target, Path.GetFileName(entry));
+            var destination = Path.Combine(target, Path.GetFileName(entry));
             if (!Disks.IsFolder(entry))
             {
-                Disks.Rename(entry, moved);
+                Disks.Rename(entry, destination);
                 continue;
             }
 
             // Rename a folder whole if it has no file of the operator. Otherwise, or if that fails, move its files.
-            if (In(entry).OwnsAll && Libc.Rename(entry, moved) == 0) continue;
-            DurableFile.CreateDirectory(moved);
-            In(entry).MoveTo(moved);
+            if (Subfolder(entry).OwnsAll && Libc.Rename(entry, destination) == 0) continue;
+            DurableFile.CreateDirectory(destination);
+            Subfolder(entry).MoveTo(destination);
             Disks.RemoveIfEmpty(entry);
         }
 
@@ -122,10 +123,10 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
 
     public void Delete()
     {
-        if (Owned is not [_, ..] entries) return;
+        if (OwnedEntries is not [_, ..] entries) return;
         foreach (var entry in entries)
         {
-            if (Disks.IsFolder(entry)) In(entry).Delete();
+            if (Disks.IsFolder(entry)) Subfolder(entry).Delete();
             else File.Delete(entry);
             Disks.RemoveIfEmpty(entry);
         }
@@ -133,9 +134,10 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
         Disks.Sync(Folder);
     }
 
-    private bool Owns(string entry) => Names(Below + Path.GetFileName(entry));
+    private bool Owns(string entry) => IsOwnedPath(RelativePrefix + Path.GetFileName(entry));
 
-    private OwnedFiles In(string folder) => new(folder, Names, $"{Below}{Path.GetFileName(folder)}/");
+    private OwnedFiles Subfolder(string folder) =>
+        new(folder, IsOwnedPath, $"{RelativePrefix}{Path.GetFileName(folder)}/");
 
     /// <summary>Matches the relative path of a file or folder that PostgreSQL owns in a data directory.</summary>
     [GeneratedRegex(@"^(base" + Databases + "|global" + Relations + @"|pg_tblspc(/\d+(/PG_\d+_\d+" + Databases + ")?)?"

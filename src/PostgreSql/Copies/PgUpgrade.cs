@@ -3,25 +3,25 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>Runs <c>pg_upgrade</c>, and makes the empty database that it needs.</summary>
-/// <param name="own">
+/// <param name="keeper">
 /// The paths of the keeper that runs the upgrade. The temporary servers read their configuration from its folder, which
 /// is how a stop finds them.
 /// </param>
 /// <param name="old">The paths of the old version.</param>
 /// <param name="next">The paths of the new version.</param>
-internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths next, string user)
+internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths next, string user)
 {
-    private const string Output = "pg_upgrade_output.d";
+    private const string OutputFolder = "pg_upgrade_output.d";
 
     /// <summary>Settings that isolate the temporary servers from clients, standbys and the archive.</summary>
-    private string Isolation => string.Concat(
-        OperatorSettings.LineOf("hba_file", own.InHome("upgrade-hba.conf")),
+    private string IsolationSettings => string.Concat(
+        OperatorSettings.FormatLine("hba_file", keeper.InHome("upgrade-hba.conf")),
         "listen_addresses = ''\nssl = off\narchive_mode = off\nwal_recycle = off\nsynchronous_standby_names = ''\n",
         "shared_buffers = 128MB\nhuge_pages = off\nlogging_collector = off\ndefault_transaction_read_only = off\n");
 
-    private string OldConfig => own.InHome("upgrade-old.conf");
+    private string OldConfig => keeper.InHome("upgrade-old.conf");
 
-    private string NextConfig => own.InHome("upgrade-new.conf");
+    private string NewConfig => keeper.InHome("upgrade-new.conf");
 
     /// <summary>
     /// Creates the empty database of the new version, and the configuration of both temporary servers.
@@ -33,7 +33,7 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         // The new database must use checksums exactly if the old one does. From version 18 on they are the default.
         string[] checksums = [];
         if (control.NumberOf("Data page checksum version") != 0) checksums = ["--data-checksums"];
-        else if (ServerPaths.VersionOf(programs) >= 18) checksums = ["--no-data-checksums"];
+        else if (ServerPaths.QueryProgramVersion(programs) >= 18) checksums = ["--no-data-checksums"];
         var isSharedWithGroup =
             !OperatingSystem.IsWindows() && File.GetUnixFileMode(old.Data).HasFlag(UnixFileMode.GroupRead);
         string[] groupAccess = isSharedWithGroup ? ["--allow-group-access"] : [];
@@ -43,9 +43,10 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
             "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
             $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. groupAccess, .. walFolder,
         ]);
-        File.WriteAllText(own.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
-        File.WriteAllText(OldConfig, $"include {ServerSettings.Quote(ServerSettings.FileOf(old))}\n{Isolation}");
-        File.WriteAllText(NextConfig, $"max_replication_slots = 80\n{settings}\n{Isolation}");
+        File.WriteAllText(keeper.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
+        File.WriteAllText(
+            OldConfig, $"include {ServerSettings.Quote(ServerSettings.GetFilePath(old))}\n{IsolationSettings}");
+        File.WriteAllText(NewConfig, $"max_replication_slots = 80\n{settings}\n{IsolationSettings}");
     }
 
     /// <summary>
@@ -61,8 +62,8 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
     }
 
     /// <summary>Runs <c>pg_upgrade</c>. If it fails, its log files are saved in the keeper's folder.</summary>
-    /// <param name="more">Further arguments for <c>pg_upgrade</c>.</param>
-    public void Run(ServerPrograms programs, string data, params string[] more)
+    /// <param name="extraArguments">Further arguments for <c>pg_upgrade</c>.</param>
+    public void Run(ServerPrograms programs, string data, params string[] extraArguments)
     {
         const int maxErrorLines = 20;
         var outputLines = new List<string>();
@@ -71,19 +72,21 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
             // The shell closes descriptor 3, the keeper's lock. The servers that pg_upgrade starts must not inherit
             // it, because a stop waits for that lock.
             programs.Run(
-                Note,
+                CaptureLine,
                 [
-                    "sh", "-c", """cd "$0" && exec "$@" 3>&-""", own.Home, Path.Combine(next.Programs, "pg_upgrade"),
+                    "sh", "-c", """cd "$0" && exec "$@" 3>&-""", keeper.Home, Path.Combine(next.Programs, "pg_upgrade"),
                     "-b", old.Programs, "-B", next.Programs, "-d", old.Data, "-D", data, "-U", user,
-                    "-o", $"-c config_file='{OldConfig}'", "-O", $"-c config_file='{NextConfig}'", .. more,
+                    "-o", $"-c config_file='{OldConfig}'", "-O", $"-c config_file='{NewConfig}'", .. extraArguments,
                 ]);
         }
         catch (IOException) when (outputLines.Count > 0)
         {
-            var kept = own.InHome(Output);
-            if (Directory.Exists(kept)) ServerFiles.Remove(kept);
-            if (Directory.Exists($"{data}/{Output}")) new ServerPrograms(own).Run("cp", "-a", $"{data}/{Output}", kept);
-            throw new IOException($"pg_upgrade: {string.Join(' ', outputLines).Replace($"{data}/{Output}", kept)}");
+            var savedOutput = keeper.InHome(OutputFolder);
+            if (Directory.Exists(savedOutput)) ServerFiles.Remove(savedOutput);
+            if (Directory.Exists($"{data}/{OutputFolder}"))
+                new ServerPrograms(keeper).Run("cp", "-a", $"{data}/{OutputFolder}", savedOutput);
+            throw new IOException(
+                $"pg_upgrade: {string.Join(' ', outputLines).Replace($"{data}/{OutputFolder}", savedOutput)}");
         }
         finally
         {
@@ -91,7 +94,7 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         }
 
         // Keep only the output after the last successful step, which describes the error.
-        bool Note(string line)
+        bool CaptureLine(string line)
         {
             if (line.EndsWith(" ok", StringComparison.Ordinal)) outputLines.Clear();
             else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && outputLines.Count < maxErrorLines)

@@ -15,7 +15,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// <summary>The folder for data that is deleted once the new copy is consistent.</summary>
     private const string Outdated = "outdated";
 
-    private static readonly string[] Configuration =
+    private static readonly string[] ConfigFileNames =
         ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"];
 
     /// <summary>The target of <c>pg_wal</c> if that is a symbolic link; otherwise empty.</summary>
@@ -27,12 +27,12 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         [.. OwnedFiles.TablespacesOf(paths.Data).Values.Union(RebuildMark.Read(paths)?.Tablespaces ?? [])];
 
     /// <summary>A fresh path, named after the current time, at which data can be set aside.</summary>
-    public string NewPlace => paths.InHome($"{SetAside}/data-{Now}");
+    public string NewSetAsidePath => paths.InHome($"{SetAside}/data-{Timestamp}");
 
     /// <summary>Where release 0.3.0 has saved the operator's files during a repair.</summary>
-    private string OwnFiles => paths.InHome("own-files");
+    private string LegacyOperatorFiles => paths.InHome("own-files");
 
-    private static string Now => $"{DateTime.UtcNow:yyyyMMdd'T'HHmmss.fff}Z";
+    private static string Timestamp => $"{DateTime.UtcNow:yyyyMMdd'T'HHmmss.fff}Z";
 
     /// <summary>
     /// Saves the WAL files that only this copy has. The folder's name depends only on the timeline and the fork point,
@@ -42,7 +42,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     {
         var inHome = paths.InHome($"{SetAside}/wal-{timeline}-{CopyWords.Lsn(fork).Replace('/', '-')}");
         // Prefer a folder on the disk of the WAL, and fall back to the agent's own folder.
-        string[] places = [Disks.Near(paths.Wal, paths, inHome), inHome];
+        string[] places = [Disks.OnSameMountAs(paths.Wal, paths, inHome), inHome];
         var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
@@ -55,41 +55,41 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// Moves away the configuration that <c>initdb</c> wrote for an unused database, so that the primary's can replace
     /// it.
     /// </summary>
-    public void SetConfigurationAside() => new OwnedFiles(paths.Data, name => Configuration.Contains(name))
-        .MoveTo(Disks.Near(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Now}")));
+    public void SetConfigurationAside() => new OwnedFiles(paths.Data, name => ConfigFileNames.Contains(name))
+        .MoveTo(Disks.OnSameMountAs(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Timestamp}")));
 
     /// <summary>
     /// Puts back the files that release 0.3.0 moved out of the data directory during a repair that it did not finish.
     /// </summary>
-    public void RestoreOwnFiles()
+    public void RestoreOperatorFiles()
     {
         if (RebuildMark.Read(paths) is { } mark)
         {
-            CopyInto(paths.Data, ServerFiles.EntriesOf(OwnFiles));
+            CopyInto(paths.Data, ServerFiles.ListEntries(LegacyOperatorFiles));
             if (mark.WalLink != "" && !Path.Exists(paths.Wal)) File.CreateSymbolicLink(paths.Wal, mark.WalLink);
         }
 
-        if (!Directory.Exists(OwnFiles)) return;
+        if (!Directory.Exists(LegacyOperatorFiles)) return;
         DurableFile.CreateDirectory(paths.InHome(SetAside));
-        Disks.Rename(OwnFiles, paths.InHome($"{SetAside}/files-{Now}"));
+        Disks.Rename(LegacyOperatorFiles, paths.InHome($"{SetAside}/files-{Timestamp}"));
         Disks.Sync(paths.Home);
     }
 
     /// <summary>
     /// Moves everything that PostgreSQL owns out of the data directory, the WAL folder and the tablespaces.
     /// </summary>
-    /// <param name="isOnlyBehind">
+    /// <param name="isMerelyOutdated">
     /// The data is merely outdated, and may be deleted once the new copy is consistent. Any other complete data is
     /// kept.
     /// </param>
-    /// <param name="place">Where the data is moved to; null for a <see cref="NewPlace"/>.</param>
-    public RebuildMark Clear(bool isOnlyBehind, string? place = null)
+    /// <param name="place">Where the data is moved to; null for a <see cref="NewSetAsidePath"/>.</param>
+    public RebuildMark Clear(bool isMerelyOutdated, string? place = null)
     {
         var mark = RebuildMark.Read(paths);
-        var aside = place ?? NewPlace;
+        var aside = place ?? NewSetAsidePath;
         aside = mark switch
         {
-            null => isOnlyBehind ? paths.InHome($"{Outdated}/{Now}") : aside,
+            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : aside,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
             // Unfinished new data has no control file in this folder, so data that has one may be an operator's.
@@ -122,27 +122,29 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
                 return;
             }
 
-            var near = Disks.Near(part.Folder, paths, aside);
-            if (!Directory.Exists(near)) ServerLog.Write($"the former data of {part.Folder} goes to {near}");
-            part.MoveTo(Path.Combine(near, name));
+            var destination = Disks.OnSameMountAs(part.Folder, paths, aside);
+            if (!Directory.Exists(destination))
+                ServerLog.Write($"the former data of {part.Folder} goes to {destination}");
+            part.MoveTo(Path.Combine(destination, name));
         }
     }
 
     /// <summary>Where <see cref="Clear"/> has put the WAL, if it was given that place.</summary>
     public string WalIn(string place) =>
-        Path.Combine(Disks.Near(paths.Wal, paths, place), WalLink == "" ? "data/pg_wal" : "wal");
+        Path.Combine(Disks.OnSameMountAs(paths.Wal, paths, place), WalLink == "" ? "data/pg_wal" : "wal");
 
     /// <summary>Undoes <see cref="Clear"/>.</summary>
     public void PutBack(string place)
     {
-        var data = OwnedFiles.Data(Path.Combine(Disks.Near(paths.Data, paths, place), "data"));
+        var data = OwnedFiles.Data(Path.Combine(Disks.OnSameMountAs(paths.Data, paths, place), "data"));
         data.Without("PG_VERSION").MoveTo(paths.Data);
         foreach (var (oid, folder) in OwnedFiles.TablespacesOf(paths.Data))
-            Return(OwnedFiles.Tablespace($"{Disks.Near(folder, paths, place)}/tablespace-{oid}", paths), folder);
-        Return(OwnedFiles.Wal(WalIn(place)), paths.Wal);
-        Return(data, paths.Data);
+            MoveBack(
+                OwnedFiles.Tablespace($"{Disks.OnSameMountAs(folder, paths, place)}/tablespace-{oid}", paths), folder);
+        MoveBack(OwnedFiles.Wal(WalIn(place)), paths.Wal);
+        MoveBack(data, paths.Data);
 
-        static void Return(OwnedFiles part, string folder)
+        static void MoveBack(OwnedFiles part, string folder)
         {
             part.MoveTo(folder);
             Disks.RemoveIfEmpty(part.Folder);
@@ -154,15 +156,15 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// Ends a rebuild once the new data is consistent, and deletes the outdated data. The mark is removed first,
     /// because a power loss must leave one complete copy.
     /// </summary>
-    public void Release()
+    public void FinishRebuild()
     {
         string[] folders = [.. Tablespaces, paths.Wal, paths.Data];
         new CarriedFiles(paths).Discard();
         RebuildMark.Remove(paths);
         foreach (var folder in folders)
         {
-            DeleteOutdated(Disks.KeptIn(folder, Outdated));
-            Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
+            DeleteOutdated(Disks.AgentPathIn(folder, Outdated));
+            Disks.RemoveIfEmpty(Path.Combine(folder, Disks.AgentFolderName));
         }
 
         DeleteOutdated(paths.InHome(Outdated));
@@ -174,12 +176,12 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// </summary>
     private void DeleteOutdated(string outdated)
     {
-        foreach (var copy in ServerFiles.EntriesOf(outdated))
+        foreach (var copy in ServerFiles.ListEntries(outdated))
         {
             OwnedFiles[] parts =
             [
                 OwnedFiles.Wal($"{copy}/wal"), OwnedFiles.Wal($"{copy}/data/pg_wal"), OwnedFiles.Data($"{copy}/data"),
-                .. ServerFiles.EntriesOf(copy).Select(each => OwnedFiles.Tablespace(each, paths)),
+                .. ServerFiles.ListEntries(copy).Select(each => OwnedFiles.Tablespace(each, paths)),
             ];
             // A link that was moved there still leads to the folder that now has the new WAL.
             foreach (var part in parts.Where(each => Disks.IsFolder(each.Folder)))
@@ -198,10 +200,10 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     private void CopyInto(string folder, IEnumerable<string> entries)
     {
         DurableFile.CreateDirectory(folder);
-        foreach (var some in entries.Chunk(100))
+        foreach (var batch in entries.Chunk(100))
         {
-            programs.Run(["cp", "-a", "--remove-destination", "-t", folder, "--", .. some]);
-            var copies = some.Select(each => Path.Combine(folder, Path.GetFileName(each)));
+            programs.Run(["cp", "-a", "--remove-destination", "-t", folder, "--", .. batch]);
+            var copies = batch.Select(each => Path.Combine(folder, Path.GetFileName(each)));
             programs.Run(["find", .. copies, "-type", "f,d", "-exec", "sync", folder, "{}", "+"]);
         }
     }

@@ -18,15 +18,15 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private ulong? _barrier;
 
     /// <summary>Whether commits may have waited for no standby since the last barrier.</summary>
-    private bool _wasAlone;
+    private bool _wasAsynchronous;
 
-    private int _overrides = server.Overrides;
+    private int _overrides = server.OverrideCount;
 
     public CopyDetails Details => new() { Stall = _stall.Elapsed };
 
     public void Apply(SyncRule rule)
     {
-        _wasAlone |= server.Rule.IsAlone;
+        _wasAsynchronous |= server.Rule.IsAlone;
         server.Rule = rule;
         _barrier = null;
     }
@@ -35,11 +35,11 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
         // Somebody else has changed the agent's settings, so the rule may not have been in force meanwhile.
-        if (_overrides != server.Overrides)
+        if (_overrides != server.OverrideCount)
         {
-            _overrides = server.Overrides;
+            _overrides = server.OverrideCount;
             _barrier = null;
-            _wasAlone = true;
+            _wasAsynchronous = true;
         }
         // Query the functions directly, because the view pg_stat_replication would wait for a lock on pg_authid.
         // The columns are: 0 name, 1 flushed LSN, 2 is synchronous, 3 is a streaming copy of ours, 4 replayed LSN.
@@ -50,21 +50,21 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
                 replay_lsn
             from pg_stat_get_wal_senders() sender join pg_stat_get_activity(null) using (pid)
             """);
-        var isInForce = _barrier is null && isApplied && (server.Rule.IsAlone || IsObeyedBy(senders));
+        var hasRuleTakenEffect = _barrier is null && isApplied && (server.Rule.IsAlone || IsRuleAppliedBy(senders));
         var flushed = ReadFlushed();
         var timeline = history.End.Timeline;
-        if (isInForce)
+        if (hasRuleTakenEffect)
         {
             _barrier = flushed;
-            _wasAlone = false;
+            _wasAsynchronous = false;
         }
-        if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) HurryCheckpoint();
+        if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
         var streams =
             from sender in senders
-            let name = ServerSettings.CopyNamed(sender[0])
+            let name = ServerSettings.ParseApplicationName(sender[0])
             where name is not null && sender[3] == "t"
             orderby name.Value.Node.Index
-            select new WalStream(name.Value, WalText.LsnOf(sender[1]), WalText.LsnOf(sender[4]));
+            select new WalStream(name.Value, WalText.ParseLsn(sender[1]), WalText.ParseLsn(sender[4]));
         var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlush;
         return copy with
         {
@@ -91,7 +91,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             select pg_current_wal_flush_lsn(), exists (select from pg_stat_get_activity(null)
                 where lower(wait_event) in ('walwrite', 'walsync', 'walinitwrite', 'walinitsync'))
             """)[0];
-        var flushed = WalText.LsnOf(row[0]);
+        var flushed = WalText.ParseLsn(row[0]);
         var isWritingWal = row[1] == "t";
         if (flushed == _flushed && isWritingWal) _stall.Start();
         else _stall.Reset();
@@ -103,7 +103,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// Requests an immediate checkpoint, after the standbys have had time to connect. Version 15 cannot rewind a
     /// primary that is lost before its first checkpoint, which the server would otherwise spread over minutes.
     /// </summary>
-    private void HurryCheckpoint()
+    private void RequestCheckpoint()
     {
         _withoutCheckpoint.Reset();
         _ = Background.Run(() =>
@@ -117,11 +117,12 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// Whether all WAL senders apply the current rule. Each sender reloads the rule on its own, and until then releases
     /// commits by the old one.
     /// </summary>
-    private bool IsObeyedBy(List<string[]> senders)
+    private bool IsRuleAppliedBy(List<string[]> senders)
     {
         var synchronousNames = senders.Where(sender => sender[2] == "t").Select(sender => sender[0]);
-        return synchronousNames.All(name => server.Rule.Awaited.Select(ServerSettings.NameOf).Contains(name))
-            && (!_wasAlone || HasCheckpointerReloaded());
+        return synchronousNames.All(
+            name => server.Rule.Awaited.Select(ServerSettings.GetApplicationName).Contains(name))
+            && (!_wasAsynchronous || HasCheckpointerReloaded());
     }
 
     /// <summary>
@@ -130,9 +131,11 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// </summary>
     private bool HasCheckpointerReloaded()
     {
-        const string resting = "select pid from pg_stat_get_activity(null) where backend_type = 'checkpointer' "
-            + "and wait_event in ('CheckpointerMain', 'CheckpointWriteDelay')";
-        if (server.Query(resting) is not [[var process]] || ServerOptions.NumberOf(process) is not { } id) return false;
-        return new ServerProcess(id).HasLooped() && server.Query(resting) is [_];
+        const string sleepingCheckpointer =
+            "select pid from pg_stat_get_activity(null) where backend_type = 'checkpointer' "
+                + "and wait_event in ('CheckpointerMain', 'CheckpointWriteDelay')";
+        if (server.Query(sleepingCheckpointer) is not [[var process]]
+            || ServerOptions.ParseNumber(process) is not { } id) return false;
+        return new ServerProcess(id).TryForceMainLoopPass() && server.Query(sleepingCheckpointer) is [_];
     }
 }

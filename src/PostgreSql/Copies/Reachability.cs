@@ -12,11 +12,11 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class Reachability(NodeId self)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15), Timeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(15), Timeout = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _sinceProbe = new();
     private Task<CopyNode[]>? _probe;
-    private CopyNode[] _unreached = [];
+    private CopyNode[] _unreachable = [];
     private NodeSet _probed;
 
     /// <summary>Starts a probe if one is due, and adds the latest result to the copy's state.</summary>
@@ -27,37 +27,37 @@ internal sealed class Reachability(NodeId self)
         var nodes = skipsProbe
             ? NodeSet.Empty
             : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
-        if (nodes != _probed || _sinceProbe.Elapsed > Pause)
+        if (nodes != _probed || _sinceProbe.Elapsed > ProbeInterval)
         {
             _probed = nodes;
-            _unreached = Array.FindAll(_unreached, each => nodes.Contains(each.Id));
-            _probe = FindUnreachedAsync(
+            _unreachable = Array.FindAll(_unreachable, each => nodes.Contains(each.Id));
+            _probe = FindUnreachableAsync(
                 Array.FindAll(context.Nodes, each => nodes.Contains(each.Id)),
-                ServerOptions.NumberOf(context.Options.Port) ?? 0);
+                ServerOptions.ParseNumber(context.Options.Port) ?? 0);
             _sinceProbe.Restart();
         }
 
-        if (_probe is { IsCompletedSuccessfully: true }) _unreached = _probe.Result;
+        if (_probe is { IsCompletedSuccessfully: true }) _unreachable = _probe.Result;
         // Report only one node, and prefer this one.
-        if (_unreached.MaxBy(each => each.Id == self) is not { } node) return copy;
+        if (_unreachable.MaxBy(each => each.Id == self) is not { } node) return copy;
         var fault = $"{(node.Id == self ? "it" : $"its standby on {node.Name}")} cannot be reached at "
             + $"{string.Join(" or ", node.Addresses)}, port {context.Options.Port}: correct listen_addresses there "
             + "and restart that copy, or open the firewall";
         return copy with { IsUnreachable = node.Id == self, Fault = ServerWarnings.Join(copy.Fault, fault) };
     }
 
-    private static async Task<CopyNode[]> FindUnreachedAsync(CopyNode[] nodes, int port)
+    private static async Task<CopyNode[]> FindUnreachableAsync(CopyNode[] nodes, int port)
     {
         var answers = await Task.WhenAll(
-            nodes.Select(node => Task.WhenAll(node.Addresses.Select(address => AcceptsAsync(address, port)))));
+            nodes.Select(node => Task.WhenAll(node.Addresses.Select(address => CanConnectAsync(address, port)))));
         return [.. nodes.Where((_, index) => !answers[index].Contains(true))];
     }
 
-    private static async Task<bool> AcceptsAsync(string address, int port)
+    private static async Task<bool> CanConnectAsync(string address, int port)
     {
-        using var limit = new CancellationTokenSource(Timeout);
+        using var timeout = new CancellationTokenSource(Timeout);
         using var client = new TcpClient();
-        await client.ConnectAsync(address, port, limit.Token).AsTask()
+        await client.ConnectAsync(address, port, timeout.Token).AsTask()
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return client.Connected;
     }

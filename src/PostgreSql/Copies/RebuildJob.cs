@@ -9,16 +9,16 @@ namespace Ocf.PostgreSql;
 /// Fills the data directory: creates a new database, rewinds a diverged copy, or fetches a new copy from the primary or
 /// a backup. The job has exclusive use of the server while it runs, and may be killed at any point.
 /// </summary>
-internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, NewData work)
+internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps work)
 {
-    private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly ServerPrograms _programs = work.Programs;
     private readonly DataFolder _data = new(paths);
-    private readonly ArchiveQueue _unarchived = new(paths);
+    private readonly ArchiveQueue _archiveQueue = new(paths);
 
     /// <summary>Whether the rewind failed although the source was available, so that only a new copy helps.</summary>
-    public bool IsHopeless { get; private set; }
+    public bool NeedsNewCopy { get; private set; }
 
     private PreviousData Previous => work.Previous;
 
@@ -28,15 +28,15 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     public void Create()
     {
-        Previous.RestoreOwnFiles();
+        Previous.RestoreOperatorFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
             var staged = new StagedData(paths, tablespaces: []);
             staged.Check();
             // A mark of any other stage would make this look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
-            if (!isEmpty) Previous.Clear(isOnlyBehind: false);
-            var mark = work.Mark(RebuildStage.Creating, spaces: []);
+            if (!isEmpty) Previous.Clear(isMerelyOutdated: false);
+            var mark = work.WriteMark(RebuildStage.Creating, tablespaces: []);
             _programs.Run(
                 "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
                 $"--waldir={staged.Wal}");
@@ -57,33 +57,35 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         source.CheckIsPrimary();
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
         source.Checkpoint();
-        Previous.RestoreOwnFiles();
-        var spaces = OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
-        var staged = CheckFolders(spaces);
-        if (FindRewindObstacle(source, spaces) is { } obstacle) throw GiveUp(source, obstacle);
-        if (new WalFolder(paths.Wal).FilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
-            throw GiveUp(source, "the diverged WAL is not complete");
+        Previous.RestoreOperatorFiles();
+        var tablespaces =
+            OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
+        var staged = CheckFolders(tablespaces);
+        if (FindRewindObstacle(source, tablespaces) is { } obstacle) throw AbandonRewind(source, obstacle);
+        if (new WalFolder(paths.Wal).ListFilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
+            throw AbandonRewind(source, "the diverged WAL is not complete");
         Previous.SetWalAside(diverged, end.Timeline, fork);
-        if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
-        _unarchived.EnqueueReady();
-        if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
+        if (!TryStopPast(fork)) throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
+        _archiveQueue.EnqueueReady();
+        if (!_archiveQueue.IsEmpty) _archiveQueue.BreakHardLinks(source.ListWalNames());
         var waiting = Stopwatch.StartNew();
-        while ((source.FindRefusal() ?? RunRewind(upstream, staged, spaces)) is { } why)
+        while ((source.FindRefusal() ?? RunRewind(upstream, staged, tablespaces)) is { } failure)
         {
             // Only a failure to connect is retried.
-            if (!why.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout) throw GiveUp(source, why);
-            work.Cancellation.WaitHandle.WaitOne(Pause);
+            if (!failure.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout)
+                throw AbandonRewind(source, failure);
+            work.Cancellation.WaitHandle.WaitOne(RetryDelay);
         }
 
-        Finish(upstream, source, server.Context.Settings.HasArchive);
+        StartAndCatchUp(upstream, source, server.Context.Settings.HasArchive);
     }
 
     /// <summary>Replaces the data by a new copy.</summary>
-    /// <param name="isOnlyBehind">The source has everything that the present data has.</param>
+    /// <param name="isMerelyOutdated">The source has everything that the present data has.</param>
     /// <param name="mayUseBackup">
     /// Prefer a base backup. If none is in the source's history, the data comes from the source.
     /// </param>
-    public void Copy(UpstreamServer upstream, bool isOnlyBehind, bool mayUseBackup)
+    public void Copy(UpstreamServer upstream, bool isMerelyOutdated, bool mayUseBackup)
     {
         var source = new RepairSource(paths, upstream, work.Cancellation);
         source.CheckIsPrimary();
@@ -96,10 +98,10 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         // Reading any setting throws if this node's configuration does not load, before the data is touched.
         if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
-        Previous.RestoreOwnFiles();
+        Previous.RestoreOperatorFiles();
         // Clear the leftovers of an earlier attempt, which occupy the space that this one needs.
         var isResumed = RebuildMark.Read(paths) is not null;
-        if (isResumed) Previous.Clear(isOnlyBehind);
+        if (isResumed) Previous.Clear(isMerelyOutdated);
         var staged = CheckFolders(source.Tablespaces);
         var size = CheckRoomForCopy(source);
         server.Stop(ManagedServer.Timeout);
@@ -107,31 +109,31 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         {
             if (_data.IsPristine) Previous.SetConfigurationAside();
             // The WAL of another database would spoil the archive.
-            if (IsOfAnotherDatabase(upstream)) _unarchived.Abandon();
-            else _unarchived.EnqueueReady();
-            Previous.Clear(isOnlyBehind);
+            if (IsOfAnotherDatabase(upstream)) _archiveQueue.Abandon();
+            else _archiveQueue.EnqueueReady();
+            Previous.Clear(isMerelyOutdated);
         }
 
-        var spaces = source.Tablespaces.Values;
-        work.Mark(RebuildStage.Copying, spaces);
+        var tablespaces = source.Tablespaces.Values;
+        work.WriteMark(RebuildStage.Copying, tablespaces);
         if (backup is null)
         {
             work.RunWithProgress(
             [
                 "pg_basebackup", "--progress", "--checkpoint=fast", "--no-manifest", "--no-password",
-                $"--slot={ServerSettings.SlotOf(self)}", "-D", staged.Data, $"--waldir={staged.Wal}",
-                .. staged.Mappings, "-d", upstream.Connection,
+                $"--slot={ServerSettings.GetSlotName(self)}", "-D", staged.Data, $"--waldir={staged.Wal}",
+                .. staged.MappingArguments, "-d", upstream.Connection,
             ]);
-            work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));
+            work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces));
         }
         else
         {
-            backups.Install(backup, size, spaces);
-            if (ControlFile.Read(paths).System != upstream.System || !BackupLabel.IsIn(history, paths.Data))
+            backups.Install(backup, size, tablespaces);
+            if (ControlFile.Read(paths).System != upstream.System || !BackupLabel.IsInHistory(history, paths.Data))
                 throw new IOException("the newest backup is not of the primary's history: take a new one");
         }
 
-        Finish(upstream, source, mayNeedArchive: backup is not null);
+        StartAndCatchUp(upstream, source, mayNeedArchive: backup is not null);
     }
 
     /// <summary>
@@ -154,14 +156,14 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// Checks that the target folders are usable, and returns the staging area. Another local server of this version
     /// may have its tablespace at a path where the primary has ours.
     /// </summary>
-    private StagedData CheckFolders(Dictionary<string, string> spaces)
+    private StagedData CheckFolders(Dictionary<string, string> tablespaces)
     {
-        var own = Array.ConvertAll(Previous.Tablespaces, Libc.IdentityOf);
-        foreach (var folder in spaces.Values)
-            if (!own.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
+        var ownFolders = Array.ConvertAll(Previous.Tablespaces, Libc.IdentityOf);
+        foreach (var folder in tablespaces.Values)
+            if (!ownFolders.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
                 throw new IOException($"the primary has a tablespace in {folder}, which has other data here: "
-                    + $"move its PG_{ServerPaths.VersionIn(paths.Home)}_* away");
-        var staged = new StagedData(paths, spaces);
+                    + $"move its PG_{ServerPaths.ReadVersionFile(paths.Home)}_* away");
+        var staged = new StagedData(paths, tablespaces);
         staged.Check();
         return staged;
     }
@@ -170,20 +172,20 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// <returns>The size of the copy in bytes.</returns>
     private long CheckRoomForCopy(RepairSource source)
     {
-        var sizes = source.Sizes(isForRewind: false);
+        var sizes = source.MeasureSizes(isForRewind: false);
         var needs = sizes.Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
         if (Disks.FindShortage(needs) is { } shortage) throw new IOException(shortage);
         return sizes.Values.Sum();
     }
 
     /// <summary>Returns why a rewind would fail (too little space, or unreadable source files), or null.</summary>
-    private string? FindRewindObstacle(RepairSource source, Dictionary<string, string> spaces)
+    private string? FindRewindObstacle(RepairSource source, Dictionary<string, string> tablespaces)
     {
         try
         {
             return Disks.FindShortage(
-                from size in source.Sizes(isForRewind: true)
-                let part = PartOf(size.Key, spaces)
+                from size in source.MeasureSizes(isForRewind: true)
+                let part = PartOf(size.Key, tablespaces)
                 select (part.Folder, size.Value - part.Bytes));
         }
         catch (IOException fault)
@@ -192,10 +194,10 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         }
     }
 
-    /// <summary>Returns the local files of a part that <see cref="RepairSource.Sizes"/> names.</summary>
-    private OwnedFiles PartOf(string name, Dictionary<string, string> spaces)
+    /// <summary>Returns the local files of a part that <see cref="RepairSource.MeasureSizes"/> names.</summary>
+    private OwnedFiles PartOf(string name, Dictionary<string, string> tablespaces)
     {
-        if (spaces.TryGetValue(name, out var folder)) return OwnedFiles.Tablespace(folder, paths);
+        if (tablespaces.TryGetValue(name, out var folder)) return OwnedFiles.Tablespace(folder, paths);
         return name == "pg_wal" ? OwnedFiles.Wal(paths.Wal) : OwnedFiles.Data(paths.Data);
     }
 
@@ -209,7 +211,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         const int maxStarts = 2;
         for (var starts = 0; ; starts++)
         {
-            server.Stop(NewData.SilenceTimeout);
+            server.Stop(DataJobSteps.SilenceTimeout);
             var control = ControlFile.Read(paths);
             var isShutDown = control.State.StartsWith("shut down", StringComparison.Ordinal);
             if (isShutDown && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork)) return true;
@@ -220,16 +222,16 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     }
 
     /// <returns>Null if the data was rewound; otherwise the reason why it was left untouched.</returns>
-    private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> spaces)
+    private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> tablespaces)
     {
-        var mark = work.Mark(RebuildStage.Repairing, spaces.Values);
+        var mark = work.WriteMark(RebuildStage.Repairing, tablespaces.Values);
         staged.StageCurrentData();
-        string? why;
+        string? failure;
         try
         {
             // pg_rewind makes new files group-readable if the directory is.
             _programs.Run("chmod", $"--reference={paths.Data}", staged.Data);
-            why = work.RunWithProgress(
+            failure = work.RunWithProgress(
                     "pg_rewind", "--progress", "--no-ensure-shutdown", "-D", staged.Data,
                     $"--source-server={upstream.Connection}")
                 .Find(each => each.EndsWith("no rewind required", StringComparison.Ordinal));
@@ -237,25 +239,25 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         catch (Exception fault) when (fault is IOException or OperationCanceledException && !work.HasProgress)
         {
             // pg_rewind prints a progress line before it changes the first file, so the data is untouched.
-            why = fault.Message;
+            failure = fault.Message;
         }
 
         staged.Install(mark);
-        if (why is not null) RebuildMark.Remove(paths);
-        return why;
+        if (failure is not null) RebuildMark.Remove(paths);
+        return failure;
     }
 
     /// <summary>
     /// Gives up the rewind in favour of a new copy. If a new copy has no room, this throws instead, and the rewind is
     /// tried again.
     /// </summary>
-    private IOException GiveUp(RepairSource source, string why)
+    private IOException AbandonRewind(RepairSource source, string failure)
     {
         source.CheckIsPrimary();
-        ServerLog.Write($"it cannot be rewound: {why}");
+        ServerLog.Write($"it cannot be rewound: {failure}");
         CheckRoomForCopy(source);
-        IsHopeless = true;
-        return new IOException(why);
+        NeedsNewCopy = true;
+        return new IOException(failure);
     }
 
     /// <summary>
@@ -263,23 +265,23 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// during the rebuild.
     /// </summary>
     /// <param name="mayNeedArchive">The data may be older than the source's WAL.</param>
-    private void Finish(UpstreamServer upstream, RepairSource source, bool mayNeedArchive)
+    private void StartAndCatchUp(UpstreamServer upstream, RepairSource source, bool mayNeedArchive)
     {
         // These archive status files came from the source, which archives its WAL itself.
-        _unarchived.MarkDone(_unarchived.Ready);
+        _archiveQueue.MarkDone(_archiveQueue.ReadyNames);
         _data.RenewId();
         // The consistency point may lie just after an idle source's last record, so make it write another.
         source.WriteRecord();
         var fetch = new WalFetch(paths, server.Context.Options, source, work.Cancellation);
-        var next = mayNeedArchive ? fetch.Run(BackupLabel.StartIn(paths.Data).Lsn) : null;
-        server.Start(upstream.StreamFor(new(self, _data.Id)));
-        if (!work.TryReplayUntil(server.IsConsistent, next is null ? null : FetchMore))
+        var nextLsn = mayNeedArchive ? fetch.Run(BackupLabel.ReadStart(paths.Data).Lsn) : null;
+        server.Start(upstream.StreamingConnectionFor(new(self, _data.Id)));
+        if (!work.TryReplayUntil(server.IsConsistent, nextLsn is null ? null : FetchMore))
             throw new IOException($"its replay stands still: {new Postmaster(paths).LastLogMessage}; see {paths.Log}");
-        Previous.Release();
+        Previous.FinishRebuild();
 
         void FetchMore()
         {
-            if (next is { } from) next = fetch.Run(from);
+            if (nextLsn is { } from) nextLsn = fetch.Run(from);
         }
     }
 }

@@ -41,18 +41,18 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
     {
         if (!File.Exists(FileOf(paths))) return null;
         var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
-        if (lines is not [var word, var birth, var aside, var link, .. var rest]
-            || !Enum.TryParse<RebuildStage>(word, out var stage))
+        if (lines is not [var stageName, var creationTime, var aside, var link, .. var tablespaces]
+            || !Enum.TryParse<RebuildStage>(stageName, out var stage))
             throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
         var isStageWithData = stage is RebuildStage.Clearing or RebuildStage.Repairing;
-        var isReplaced = isStageWithData && paths.HasData && birth != BirthOf(paths);
-        return isReplaced ? null : new RebuildMark(stage, aside, link, rest);
+        var isReplaced = isStageWithData && paths.HasData && creationTime != CreationTimeOf(paths);
+        return isReplaced ? null : new RebuildMark(stage, aside, link, tablespaces);
     }
 
     public static void Remove(ServerPaths paths) => DurableFile.Delete(FileOf(paths));
 
     public void Write(ServerPaths paths) => ServerFiles.WriteIfChanged(
-        FileOf(paths), string.Join('\n', [$"{Stage}", BirthOf(paths), Aside, WalLink, .. Tablespaces]));
+        FileOf(paths), string.Join('\n', [$"{Stage}", CreationTimeOf(paths), Aside, WalLink, .. Tablespaces]));
 
     private static string FileOf(ServerPaths paths) => paths.InHome("unfinished");
 
@@ -60,5 +60,5 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
     /// The creation time of the <c>global</c> folder, which identifies the data: a rename preserves it, and a restore
     /// does not.
     /// </summary>
-    private static string BirthOf(ServerPaths paths) => $"{Libc.BirthOf(paths.InData("global"))}";
+    private static string CreationTimeOf(ServerPaths paths) => $"{Libc.BirthOf(paths.InData("global"))}";
 }

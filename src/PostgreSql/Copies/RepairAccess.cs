@@ -14,18 +14,18 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     /// allows for clients that come and go.
     /// </summary>
     public bool NeedsSuperuser(Func<string, List<string[]>> query) =>
-        copies.Any(each => each.Job == CopyJob.Rewind) && ServerSessions.AreUsedUp(query, margin: 2);
+        copies.Any(each => each.Job == CopyJob.Rewind) && ServerSessions.AreConnectionsExhausted(query, margin: 2);
 
     /// <summary>
     /// Renames <c>lost+found</c> to a name that base backups skip, and renames it back once all copies have data. In a
     /// data directory that is a mount point, this root-owned folder would make a base backup fail.
     /// </summary>
-    public void KeepLostAndFound(bool isPrimary)
+    public void HideOrRestoreLostAndFound(bool isPrimary)
     {
-        var defaultValue = paths.InData(LostAndFound);
-        var hidden = paths.InData(Disks.NotCopied + LostAndFound);
-        var isWanted = isPrimary && copies.Any(each => each is { Data: not CopyData.Whole, IsIncomplete: false });
-        var (from, to) = isWanted ? (defaultValue, hidden) : (hidden, defaultValue);
+        var original = paths.InData(LostAndFound);
+        var hidden = paths.InData(Disks.NotCopiedPrefix + LostAndFound);
+        var shouldHide = isPrimary && copies.Any(each => each is { Data: not CopyData.Whole, IsIncomplete: false });
+        var (from, to) = shouldHide ? (original, hidden) : (hidden, original);
         if (Directory.Exists(from) && !Path.Exists(to)) Disks.Rename(from, to);
     }
 }

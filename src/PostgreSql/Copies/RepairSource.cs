@@ -19,13 +19,14 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         get
         {
             var queue = new ArchiveQueue(paths);
-            return [Path.GetRelativePath(paths.Data, queue.Own), Path.GetRelativePath(paths.Data, queue.Inherited)];
+            return [Path.GetRelativePath(paths.Data, queue.OwnFolder),
+                Path.GetRelativePath(paths.Data, queue.InheritedFolder)];
         }
     }
 
     /// <summary>The tablespace folders on the source, by OID.</summary>
     public Dictionary<string, string> Tablespaces => field ??=
-        Pairs(Query("select oid, pg_tablespace_location(oid) from pg_tablespace"))
+        ParsePairs(Query("select oid, pg_tablespace_location(oid) from pg_tablespace"))
             .Where(each => each.Value.StartsWith('/')).ToDictionary();
 
     /// <summary>The source's timeline history, up to the current end of its WAL.</summary>
@@ -34,18 +35,18 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         get
         {
             UpstreamWal? wal = null;
-            Within(ManagedServer.Timeout, programs => wal = upstream.ReadWal(programs, end: 0, segmentSize: 1));
+            RunWithTimeout(ManagedServer.Timeout, programs => wal = upstream.ReadWal(programs, end: 0, segmentSize: 1));
             return wal?.History ?? new(Ends: []);
         }
     }
 
     /// <summary>Returns the text of the source's history file for that timeline; null if it has none.</summary>
-    public string? HistoryFile(int timeline)
+    public string? ReadHistoryFile(int timeline)
     {
         var lines =
             Query($"select encode(pg_read_binary_file('pg_wal/{timeline:X8}.history', 0, 1e7::int, true), 'hex')");
-        if (lines is not [.., var bytes] || bytes == "") return null;
-        return Encoding.UTF8.GetString(Convert.FromHexString(bytes));
+        if (lines is not [.., var hex] || hex == "") return null;
+        return Encoding.UTF8.GetString(Convert.FromHexString(hex));
     }
 
     /// <summary>Fetches a segment that the primary has removed from its WAL, and has not archived yet.</summary>
@@ -65,7 +66,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     }
 
     /// <summary>Lists the segments and history files that wait to be archived on the source.</summary>
-    public string[] UnarchivedNames() => Query($$"""
+    public string[] ListUnarchivedNames() => Query($$"""
         select string_agg(distinct replace(name, '.ready', ''), '/')
         from unnest(array['{{string.Join("', '", QueueFolders)}}', 'pg_wal/archive_status']) folder,
             pg_ls_dir(folder, true, false) name
@@ -75,7 +76,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     public bool HasSameDatabase() =>
         Query("select system_identifier from pg_control_system()").Contains($"{unchecked((long)upstream.System)}");
 
-    public void CheckIsPrimary() => Within(ManagedServer.Timeout, upstream.CheckIsPrimary);
+    public void CheckIsPrimary() => RunWithTimeout(ManagedServer.Timeout, upstream.CheckIsPrimary);
 
     /// <summary>
     /// Throws if the source runs another major version. The server could not start on such a copy, so it would be
@@ -84,7 +85,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     public void CheckVersion()
     {
         var version = Query("select current_setting('server_version_num')::int / 10000")[^1];
-        if (version != $"{ServerPaths.VersionIn(paths.Home)}")
+        if (version != $"{ServerPaths.ReadVersionFile(paths.Home)}")
             throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
     }
 
@@ -97,7 +98,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     public void CompleteSegment() => Query("select pg_switch_wal()");
 
     /// <summary>Lists the segments and history files in the source's WAL folder.</summary>
-    public string[] WalNames() =>
+    public string[] ListWalNames() =>
         Query("select string_agg(name, '/') from pg_ls_dir('pg_wal', false, false) name where name ~ '^[0-9A-F]{8}'")
             [^1].Split('/');
 
@@ -108,7 +109,8 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     {
         try
         {
-            Within(ManagedServer.Timeout, programs => programs.Run("psql", "-Xqw", "-d", upstream.Connection, "-c;"));
+            RunWithTimeout(
+                ManagedServer.Timeout, programs => programs.Run("psql", "-Xqw", "-d", upstream.Connection, "-c;"));
             return null;
         }
         catch (IOException fault)
@@ -128,7 +130,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// The query walks the data directory recursively, and sums the sizes by part. It tests whether a file is readable
     /// by reading zero bytes of it, and recognises an unlogged relation by its <c>_init</c> fork.
     /// </remarks>
-    public Dictionary<string, long> Sizes(bool isForRewind) => Pairs(Query($"""
+    public Dictionary<string, long> MeasureSizes(bool isForRewind) => ParsePairs(Query($"""
         set jit = off;
         with recursive files(path, size, isdir) as (
             select '.', 0::bigint, true
@@ -137,7 +139,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
             from files, pg_ls_dir(case when files.isdir then path end, true, false) name,
                 concat(path, '/', name) child, pg_stat_file(child, true) stat
             where (name !~ '^pgsql_tmp' or ({isForRewind} and path = '.')) and ({isForRewind} or child ~
-                '^[.]/(base|global|pg_tblspc)(/(PG_{ServerPaths.VersionIn(paths.Home)}_)?[0-9][^/]*)*$'))
+                '^[.]/(base|global|pg_tblspc)(/(PG_{ServerPaths.ReadVersionFile(paths.Home)}_)?[0-9][^/]*)*$'))
         select coalesce(substring(path from '^[.]/pg_tblspc/([0-9]+)/'), substring(path from '^[.]/(pg_wal)/'), 'data'),
             sum(size) + coalesce(sum(length(
                 case when size > 0 and path !~ '/[0-9]+/[0-9]' then pg_read_binary_file(path, 0, 0, true) end)), 0)
@@ -147,18 +149,18 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         """, LongTimeout)).ToDictionary(each => each.Key, each => long.Parse(each.Value, CultureInfo.InvariantCulture));
 
     /// <summary>Parses the rows of a query with two columns, which <c>psql</c> separates by a vertical bar.</summary>
-    private static IEnumerable<(string Key, string Value)> Pairs(List<string> lines) =>
+    private static IEnumerable<(string Key, string Value)> ParsePairs(List<string> lines) =>
         lines.Select(each => each.Split('|', 2)).Where(each => each.Length == 2).Select(each => (each[0], each[1]));
 
     /// <summary>Downloads a file in chunks. Returns false if it does not exist or is shorter than expected.</summary>
-    /// <param name="places">Paths on the source. The first of them that exists is fetched.</param>
-    private bool TryFetch(string[] places, ulong bytes, string file)
+    /// <param name="remotePaths">Paths on the source. The first of them that exists is fetched.</param>
+    private bool TryFetch(string[] remotePaths, ulong bytes, string file)
     {
         const int chunkBytes = 4 << 20;
         using var copy = File.Create(file);
         while ((ulong)copy.Length < bytes)
         {
-            var reads = places.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
+            var reads = remotePaths.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
             var lines = Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')");
             if (lines is not [.., var chunk] || chunk == "") return false;
             copy.Write(Convert.FromHexString(chunk));
@@ -170,19 +172,19 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     private List<string> Query(string statement, TimeSpan? timeout = null)
     {
         List<string> lines = [];
-        Within(timeout ?? ManagedServer.Timeout, programs => lines = upstream.Query(programs, statement));
+        RunWithTimeout(timeout ?? ManagedServer.Timeout, programs => lines = upstream.Query(programs, statement));
         return lines;
     }
 
-    private void Within(TimeSpan timeout, Action<ServerPrograms> ask)
+    private void RunWithTimeout(TimeSpan timeout, Action<ServerPrograms> action)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(timeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        deadline.CancelAfter(timeout);
         try
         {
-            ask(new ServerPrograms(paths, limit.Token));
+            action(new ServerPrograms(paths, deadline.Token));
         }
-        catch (IOException) when (limit.IsCancellationRequested)
+        catch (IOException) when (deadline.IsCancellationRequested)
         {
             throw new IOException($"the primary has not answered for {timeout.TotalSeconds} s: look for locks there");
         }

@@ -10,32 +10,34 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <param name="Data">The procedure and, once the new data is complete, the identity of that data.</param>
 /// <param name="Aside">The path at which the previous data is set aside.</param>
-/// <param name="IsReturning">
+/// <param name="IsRollingBack">
 /// The new data has been deleted, so whatever is in the data directory is the previous data.
 /// </param>
-internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsReturning = false)
+internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRollingBack = false)
 {
     /// <summary>Returns the mark, or null if there is none.</summary>
     public static ReplacementMark? Read(ServerPaths paths)
     {
         var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
         if (lines is [""]) return null;
-        if (lines is not [var procedure, var id, var system, var timeline, var aside, var direction, .. var more])
+        if (lines
+            is not [var procedure, var id, var system, var timeline, var aside, var direction, .. var optionalLines])
             throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
         var replacement = new Replacement(
-            WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline))
+            WalText.ParseHex(procedure), WalText.ParseHex(id), WalText.ParseHex(system),
+            (int)WalText.ParseHex(timeline))
         {
-            Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(more.FirstOrDefault()),
+            Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(optionalLines.FirstOrDefault()),
         };
-        return new ReplacementMark(replacement, aside, IsReturning: direction == "back");
+        return new ReplacementMark(replacement, aside, IsRollingBack: direction == "back");
     }
 
     /// <summary>Sets the data aside, or deletes what an earlier attempt has made.</summary>
-    public static ReplacementMark Begin(ServerPaths paths, NewData work, ulong procedure)
+    public static ReplacementMark Begin(ServerPaths paths, DataJobSteps work, ulong procedure)
     {
-        var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Previous.NewPlace);
+        var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Previous.NewSetAsidePath);
         mark.Write(paths);
-        work.Previous.Clear(isOnlyBehind: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
+        work.Previous.Clear(isMerelyOutdated: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
         return mark;
     }
 
@@ -48,9 +50,9 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
         ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
         data.RenewId();
-        var made =
+        var completed =
             new Replacement(Data.Procedure, data.Id, control.System, control.Checkpoint.Timeline) { Result = result };
-        (this with { Data = made }).Write(paths);
+        (this with { Data = completed }).Write(paths);
     }
 
     /// <summary>Ends the replacement and keeps the new data, which the cluster has adopted.</summary>
@@ -66,12 +68,12 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     {
         var previous = new PreviousData(paths, new ServerPrograms(paths));
         // Reset the result first, so that a repeated procedure does not mistake the data deleted here for complete.
-        var back = this with { Data = new(Procedure: 0) };
-        if (!IsReturning)
+        var resetMark = this with { Data = new(Procedure: 0) };
+        if (!IsRollingBack)
         {
-            back.Write(paths);
-            if (RebuildMark.Read(paths) is not null) previous.Clear(isOnlyBehind: false);
-            (back with { IsReturning = true }).Write(paths);
+            resetMark.Write(paths);
+            if (RebuildMark.Read(paths) is not null) previous.Clear(isMerelyOutdated: false);
+            (resetMark with { IsRollingBack = true }).Write(paths);
         }
 
         previous.PutBack(Aside);
@@ -87,7 +89,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
     private void Write(ServerPaths paths)
     {
         var fields = $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n";
-        var direction = IsReturning ? "back" : "on";
+        var direction = IsRollingBack ? "back" : "on";
         var resultLine = Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : "";
         ServerFiles.WriteIfChanged(FileOf(paths), fields + direction + resultLine);
     }

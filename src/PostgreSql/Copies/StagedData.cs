@@ -14,14 +14,14 @@ internal sealed class StagedData(
 {
     public const string ForRepair = "staged", ForRestore = "restored";
 
-    private const string Version = "PG_VERSION";
+    private const string VersionFile = "PG_VERSION";
 
-    public string Data => In(paths.Data);
+    public string Data => StagingFolderIn(paths.Data);
 
-    public string Wal => In(paths.Wal);
+    public string Wal => StagingFolderIn(paths.Wal);
 
     /// <summary>The arguments that make <c>pg_basebackup</c> write the tablespaces to the staging area.</summary>
-    public IEnumerable<string> Mappings => tablespaces.Select(each =>
+    public IEnumerable<string> MappingArguments => tablespaces.Select(each =>
         $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={Tablespace(each.Key).Replace("=", @"\=")}");
 
     public IReadOnlyDictionary<string, string> Tablespaces => tablespaces;
@@ -29,9 +29,9 @@ internal sealed class StagedData(
     /// <summary>Deletes what is staged in that folder.</summary>
     public static void Discard(string folder, string purpose = ForRepair)
     {
-        var staged = Disks.KeptIn(folder, purpose);
+        var staged = Disks.AgentPathIn(folder, purpose);
         if (Directory.Exists(staged)) ServerFiles.Remove(staged);
-        Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
+        Disks.RemoveIfEmpty(Path.Combine(folder, Disks.AgentFolderName));
     }
 
     public void Discard()
@@ -43,7 +43,7 @@ internal sealed class StagedData(
     /// Returns the staging folder of a tablespace. It includes the OID, because a tablespace that was dropped and
     /// recreated has one folder and two OIDs.
     /// </summary>
-    public string Tablespace(string oid) => Path.Combine(In(tablespaces[oid]), oid);
+    public string Tablespace(string oid) => Path.Combine(StagingFolderIn(tablespaces[oid]), oid);
 
     /// <summary>
     /// Returns the tablespaces that the operator's backup command has written directly to their real folders. A folder
@@ -51,7 +51,7 @@ internal sealed class StagedData(
     /// </summary>
     public IEnumerable<string> FindWrittenTablespaces()
     {
-        var since = Libc.BirthOf(Data);
+        var stagedAt = Libc.BirthOf(Data);
         // Each line of this file has an OID and a folder.
         var mapped = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
             .Select(line => line.Split(' ', 2)[^1]);
@@ -59,9 +59,9 @@ internal sealed class StagedData(
 
         bool IsWrittenByBackup(string folder)
         {
-            if (!folder.StartsWith('/') || !Directory.Exists(folder) || since == 0) return false;
-            var versionFolders = Directory.GetDirectories(folder, $"PG_{ServerPaths.VersionIn(paths.Home)}_*");
-            return versionFolders is [var own] && Libc.BirthOf(own) >= since;
+            if (!folder.StartsWith('/') || !Directory.Exists(folder) || stagedAt == 0) return false;
+            var versionFolders = Directory.GetDirectories(folder, $"PG_{ServerPaths.ReadVersionFile(paths.Home)}_*");
+            return versionFolders is [var versionFolder] && Libc.BirthOf(versionFolder) >= stagedAt;
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class StagedData(
         {
             try
             {
-                DurableFile.CreateDirectory(In(part.Folder));
+                DurableFile.CreateDirectory(StagingFolderIn(part.Folder));
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {
@@ -93,7 +93,7 @@ internal sealed class StagedData(
     public void StageCurrentData()
     {
         // Move this file first: without it, the rest does not count as a database, even for RebuildMark.
-        OwnedFiles.Data(paths.Data).Only(Version).MoveTo(Data);
+        OwnedFiles.Data(paths.Data).Only(VersionFile).MoveTo(Data);
         OwnedFiles.Data(paths.Data).MoveTo(Data);
         OwnedFiles.Wal(paths.Wal).MoveTo(Wal);
         File.CreateSymbolicLink(Path.Combine(Data, "pg_wal"), Wal);
@@ -113,11 +113,11 @@ internal sealed class StagedData(
     /// </summary>
     public void InstallOtherFiles()
     {
-        var owns = OwnedFiles.Data(Data).Names;
-        foreach (var entry in ServerFiles.EntriesOf(Data))
+        var isOwned = OwnedFiles.Data(Data).IsOwnedPath;
+        foreach (var entry in ServerFiles.ListEntries(Data))
         {
             var name = Path.GetFileName(entry);
-            if (!owns(name) && !Path.Exists(paths.InData(name))) Disks.Rename(entry, paths.InData(name));
+            if (!isOwned(name) && !Path.Exists(paths.InData(name))) Disks.Rename(entry, paths.InData(name));
         }
     }
 
@@ -130,20 +130,20 @@ internal sealed class StagedData(
         foreach (var (oid, folder) in tablespaces)
         {
             File.Delete(LinkOf(oid));
-            if (ServerFiles.EntriesOf(Tablespace(oid)) is []) continue;
+            if (ServerFiles.ListEntries(Tablespace(oid)) is []) continue;
             OwnedFiles.Tablespace(Tablespace(oid), paths).MoveTo(folder);
             File.CreateSymbolicLink(LinkOf(oid), folder);
         }
 
         Disks.Sync(Path.Combine(Data, "pg_tblspc"));
         OwnedFiles.Wal(Wal).MoveTo(paths.Wal);
-        OwnedFiles.Data(Data).Without(Version).MoveTo(paths.Data);
+        OwnedFiles.Data(Data).Without(VersionFile).MoveTo(paths.Data);
         mark.Write(paths);
         OwnedFiles.Data(Data).MoveTo(paths.Data);
         Discard();
     }
 
-    private string In(string folder) => Disks.KeptIn(folder, purpose);
+    private string StagingFolderIn(string folder) => Disks.AgentPathIn(folder, purpose);
 
     private string LinkOf(string oid) => Path.Combine(Data, "pg_tblspc", oid);
 }

@@ -8,26 +8,26 @@ namespace Ocf.PostgreSql;
 /// makes progress. It uses a SQL session if there is one, which is cheaper, and otherwise inspects the files and
 /// processes.
 /// </summary>
-/// <param name="stored">
+/// <param name="endAtStart">
 /// The end of the WAL on disk when the server started; null if it was started with an upstream to stream from.
 /// </param>
-internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEnd? stored)
+internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEnd? endAtStart)
 {
     /// <summary>A streaming standby with more bytes of WAL left to replay would be slow to promote.</summary>
     private const ulong LongBacklog = 256 << 20;
 
     /// <summary>The time after which replay counts as stuck. By default a query may hold it up for 30 s.</summary>
-    private static readonly TimeSpan StuckReplay = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan StuckReplayTimeout = TimeSpan.FromSeconds(40);
 
-    private static readonly TimeSpan ReadPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WalReadInterval = TimeSpan.FromSeconds(1);
 
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly Stopwatch _stall = new(), _silence = new(), _sinceRead = Stopwatch.StartNew();
 
     /// <summary>The final end of the WAL; null while more WAL may arrive.</summary>
-    private WalEnd? _end = stored;
+    private WalEnd? _finalEnd = endAtStart;
 
-    private WalPosition _position = stored?.Position ?? default;
+    private WalPosition _position = endAtStart?.Position ?? default;
     private ServerProcess? _receiver;
     private string? _traffic;
     private ulong _replayed;
@@ -45,54 +45,56 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
         var mayWalGrow = isAttached || isFetching;
-        if (mayWalGrow || replay?.Lsn > _end?.Position.Lsn) _end = null;
+        if (mayWalGrow || replay?.Lsn > _finalEnd?.Position.Lsn) _finalEnd = null;
         var hasMoved = replay is not null && UpdateProgress(replay.Lsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
-        if (!mayWalGrow) _end ??= TryFreeze();
-        _position = _end?.Position ?? _position;
+        if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
+        _position = _finalEnd?.Position ?? _position;
 
-        var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
+        var hasBacklog =
+            replay is null || replay.Lsn < (_finalEnd?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
         // The startup process is inspected only if replay may be stalled.
-        var isHealthy = hasMoved || (!hasWork && isStreaming);
-        var startup = isHealthy ? null : StartupOf(replay);
+        var isHealthy = hasMoved || (!hasBacklog && isStreaming);
+        var startup = isHealthy ? null : FindStartupProcess(replay);
         var isOutOfWal = startup is { IsOutOfWal: true };
-        var isBusy = hasMoved || startup is { IsBusy: true } || (replay is null && !isOutOfWal && HasWorked(startup));
+        var isBusy = hasMoved || startup is { IsBusy: true } || (replay is null && !isOutOfWal && HasDoneIo(startup));
         if (replay is null)
         {
-            hasWork = !isAttached && !isOutOfWal;
+            hasBacklog = !isAttached && !isOutOfWal;
         }
-        else if (hasWork && isOutOfWal && _end is not null)
+        else if (hasBacklog && isOutOfWal && _finalEnd is not null)
         {
             // Wake the startup process, which may have gone to sleep without the last WAL of its receiver.
             startup?.Signal(Postmaster.Reload);
         }
 
-        hasWork |= startup is { IsStopped: true };
-        var awaitsFinalEnd = !mayWalGrow && _end is null;
-        var isReplayStalled = hasWork && startup is not null && !isBusy;
-        Time(_stall, awaitsFinalEnd || isReplayStalled);
-        Time(_silence, isAttached && !isStreaming && !isBusy);
+        hasBacklog |= startup is { IsStopped: true };
+        var awaitsFinalEnd = !mayWalGrow && _finalEnd is null;
+        var isReplayStalled = hasBacklog && startup is not null && !isBusy;
+        TrackDuration(_stall, awaitsFinalEnd || isReplayStalled);
+        TrackDuration(_silence, isAttached && !isStreaming && !isBusy);
 
         var newest = _wal.NewestTimeline;
-        var history = _wal.HistoryUpTo(_position);
+        var history = _wal.ReadHistoryUpTo(_position);
         Details = new CopyDetails
         {
             History = history, Stall = _stall.Elapsed, Silence = _silence.Elapsed, IsAttached = isAttached,
-            IsMisled = newest > _end?.Target,
+            IsMisled = newest > _finalEnd?.TargetTimeline,
         };
         var isPaused = IsPaused(replay);
-        var isStuck = _stall.Elapsed > StuckReplay;
+        var isStuck = _stall.Elapsed > StuckReplayTimeout;
         return copy with
         {
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
-            NewestTimeline = newest, Forks = history.LastForks, IsFinal = _end is not null, IsStreaming = isStreaming,
-            IsReplaying = isAttached ? isStuck || HasLongBacklog(replay) : hasWork,
+            NewestTimeline = newest, Forks = history.LastForks, IsFinal = _finalEnd is not null,
+            IsStreaming = isStreaming,
+            IsReplaying = isAttached ? isStuck || HasLongBacklog(replay) : hasBacklog,
             Fault = DescribeReplayFault(isPaused, isStuck) ?? copy.Fault,
         };
     }
 
     /// <summary>Discards the cached end of the WAL, which may have grown since it was last observed.</summary>
-    public void ForgetEnd() => _end = null;
+    public void ForgetEnd() => _finalEnd = null;
 
     private static bool HasLongBacklog(Replay? replay) => replay?.Received > replay?.Lsn + LongBacklog;
 
@@ -103,7 +105,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     }
 
     /// <summary>Makes the stopwatch measure how long a condition has held without interruption.</summary>
-    private static void Time(Stopwatch watch, bool isOn)
+    private static void TrackDuration(Stopwatch watch, bool isOn)
     {
         if (isOn) watch.Start();
         else watch.Reset();
@@ -116,26 +118,26 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         {
             // No SQL function gives the timeline of the last replayed record, so read the WAL if it may have changed.
             if (_position.Timeline == _wal.NewestTimeline) _position = _position with { Lsn = replayed };
-            else ReadWal();
+            else RefreshPosition();
         }
 
-        var before = _replayed;
+        var previous = _replayed;
         _replayed = replayed;
-        return replayed != before;
+        return replayed != previous;
     }
 
     /// <summary>
     /// Whether the startup process has done I/O since the last check. Used when there is no session, because a
     /// throttled replay may be asleep at every check.
     /// </summary>
-    private bool HasWorked(ServerProcess? startup)
+    private bool HasDoneIo(ServerProcess? startup)
     {
-        var before = _traffic;
-        _traffic = startup?.Traffic;
-        return before is not null && _traffic != before;
+        var previous = _traffic;
+        _traffic = startup?.IoCounters;
+        return previous is not null && _traffic != previous;
     }
 
-    private void ReadWal() => _position = WalEnd.Find(paths, _position)?.Position ?? _position;
+    private void RefreshPosition() => _position = WalEnd.Find(paths, _position)?.Position ?? _position;
 
     /// <summary>
     /// Whether the standby is streaming, judged without a session. A WAL receiver that is refused exits at once, so one
@@ -143,12 +145,12 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private bool IsReceiving()
     {
-        if (_sinceRead.Elapsed < ReadPause) return _isReceiving;
-        var before = _receiver;
+        if (_sinceRead.Elapsed < WalReadInterval) return _isReceiving;
+        var previous = _receiver;
         _receiver = server.Processes[ServerProcess.Receiver].FirstOrDefault();
-        ReadWal();
+        RefreshPosition();
         _sinceRead.Restart();
-        _isReceiving = _receiver is not null && _receiver == before;
+        _isReceiving = _receiver is not null && _receiver == previous;
         return _isReceiving;
     }
 
@@ -157,7 +159,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// has removed the password, so no new receiver can connect. The startup process must be visible, as proof that a
     /// receiver would be visible too.
     /// </summary>
-    private WalEnd? TryFreeze()
+    private WalEnd? TryFinalizeWalEnd()
     {
         var processes = server.Processes;
         foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(Postmaster.Terminate);
@@ -167,7 +169,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             : WalEnd.Find(paths, _position);
     }
 
-    private ServerProcess? StartupOf(Replay? replay) => replay?.Startup is { } id
+    private ServerProcess? FindStartupProcess(Replay? replay) => replay?.Startup is { } id
         ? new ServerProcess(id)
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
@@ -198,7 +200,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         // The last column is null, and so empty, on a server that is not in recovery.
         if (row[4] == "") throw new ServerEnded("the server was promoted, but not by the cluster");
         return new Replay(
-            WalText.LsnOf(row[0]), WalText.LsnOf(row[1]), row[2] == "streaming", ServerOptions.NumberOf(row[3]),
+            WalText.ParseLsn(row[0]), WalText.ParseLsn(row[1]), row[2] == "streaming",
+            ServerOptions.ParseNumber(row[3]),
             row[4] == "t");
     }
 

@@ -10,7 +10,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <param name="record">The database record that contains the procedure.</param>
 internal sealed class UpgradeJob(
-    ServerPaths paths, ManagedServer server, NewData work, DatabaseRecord record, DatabaseProcedure procedure)
+    ServerPaths paths, ManagedServer server, DataJobSteps work, DatabaseRecord record, DatabaseProcedure procedure)
 {
     private readonly CopyContext _context = server.Context;
 
@@ -29,29 +29,30 @@ internal sealed class UpgradeJob(
         // The data of an earlier, undone upgrade will be set aside, which requires all its parts.
         if (next.Owner == _context.Resource && new DataFolder(next).Observe().IsIncomplete)
             throw new IOException($"{next.Data} has a part of the data of an earlier upgrade: move it away");
-        if (Disks.FindShortage(new DataFolder(paths).Sizes(next.Data)) is { } shortage) throw new IOException(shortage);
+        if (Disks.FindShortage(new DataFolder(paths).MeasureSizes(next.Data)) is { } shortage)
+            throw new IOException(shortage);
 
         if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && place.Wal == ""
             && new DirectoryInfo(next.Wal).LinkTarget is null)
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
-        var own = new NodeConfiguration(paths, server.OwnSettings.Common);
-        var all = string.Join('\n', own.Settings, server.OwnSettings.Common);
-        if (Try(next, own, all) is { } fault)
+        var nodeConfig = new NodeConfiguration(paths, server.OwnSettings.Common);
+        var allSettings = string.Join('\n', nodeConfig.Settings, server.OwnSettings.Common);
+        if (RunSettingsTrial(next, nodeConfig, allSettings) is { } fault)
             throw new IOException(
                 $"version {place.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
                 + fault);
-        if (isPrimary) CheckDatabase(next, $"{all}\n{ServerFiles.Read(paths.AutoConfig)}");
+        if (isPrimary) CheckDatabase(next, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
         ServerFiles.CreateFolders(next, _context.Options.User);
-        new CarriedFiles(next).Collect(own, _context.Options.Port);
+        new CarriedFiles(next).Collect(nodeConfig, _context.Options.Port);
     }
 
     /// <summary>
     /// Checks that the upgrade can be undone: the old copies must be able to elect a primary and to start. Runs on each
     /// node under the new version.
     /// </summary>
-    public void CheckWayBack(ServerPlace place, NodeId self)
+    public void CheckUndo(ServerPlace place, NodeId self)
     {
         var old = FindPaths(place);
         // Only a node whose old copy is needed for that election has anything to check.
@@ -63,8 +64,8 @@ internal sealed class UpgradeJob(
             throw new IOException($"{old.Data} no longer has the copy from before the upgrade"
                 + (copy.Fault == "" ? "" : $": {copy.Fault}"));
         var common = new OperatorSettings(old, () => _context.Options).Common;
-        var own = new NodeConfiguration(old, common);
-        if (Try(old, own, $"{own.Settings}\n{common}") is { } fault)
+        var nodeConfig = new NodeConfiguration(old, common);
+        if (RunSettingsTrial(old, nodeConfig, $"{nodeConfig.Settings}\n{common}") is { } fault)
             throw new IOException($"version {place.Version} would not start: {fault}");
     }
 
@@ -72,13 +73,13 @@ internal sealed class UpgradeJob(
     /// Carries the configuration over on a node that was down during the upgrade, before it gets its first copy of the
     /// new version.
     /// </summary>
-    public static void CarryLate(ServerPaths paths, ManagedServer server, ServerPlace previous)
+    public static void CarryOverMissedUpgrade(ServerPaths paths, ManagedServer server, ServerPlace previous)
     {
         if (server.OwnSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
         ServerPaths old;
         try
         {
-            old = ServerPaths.Find(server.Context.At(previous));
+            old = ServerPaths.Find(server.Context.WithPlace(previous));
         }
         catch (AgentException)
         {
@@ -96,18 +97,18 @@ internal sealed class UpgradeJob(
         var old = FindPaths(from);
         // Stop any servers left by an attempt that was killed.
         server.Stop(TimeSpan.Zero);
-        if (ServerProcess.KeepersOf(_context.Resource).ContainsValue(old.Data))
+        if (ServerProcess.FindKeepers(_context.Resource).ContainsValue(old.Data))
             throw new IOException($"the agent still runs in {old.Data}");
         new Postmaster(old).Stop(ManagedServer.Timeout);
         var source = new DataFolder(old);
         var copy = source.Observe();
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{old.Data} does not have the data of the last primary");
-        var sizes = source.Sizes(paths.Data);
+        var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
-        var spaces = OwnedFiles.TablespacesOf(old.Data).Values;
+        var tablespaces = OwnedFiles.TablespacesOf(old.Data).Values;
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
-        work.Mark(RebuildStage.Copying, spaces);
+        work.WriteMark(RebuildStage.Copying, tablespaces);
         staged.Check();
         var upgrade = new PgUpgrade(paths, old, paths, _context.Options.User);
         upgrade.Prepare(
@@ -116,7 +117,7 @@ internal sealed class UpgradeJob(
         try
         {
             upgrade.StopOldAsPrimary(work.Cancellation);
-            work.RunWatching(
+            work.RunWithSizeProgress(
                 staged, sizes.Sum(each => each.Bytes),
                 programs => upgrade.Run(programs, staged.Data, $"--jobs={Math.Min(Environment.ProcessorCount, 8)}"));
         }
@@ -126,7 +127,7 @@ internal sealed class UpgradeJob(
             ServerFiles.WriteIfChanged(old.InData("standby.signal"), text: "");
         }
 
-        work.Install(staged, work.Mark(RebuildStage.Repairing, spaces));
+        work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces));
         CheckServerStarts();
         mark.Complete(paths);
     }
@@ -135,15 +136,16 @@ internal sealed class UpgradeJob(
     private static bool IsInUse(ServerPaths next) => next.HasData ? !new DataFolder(next).IsPristine : HasFiles(next);
 
     private static bool HasFiles(ServerPaths next) =>
-        ServerFiles.EntriesOf(next.Data).Any(entry => !OwnedFiles.MayPrecedeData(entry));
+        ServerFiles.ListEntries(next.Data).Any(entry => !OwnedFiles.IsAllowedWhenEmpty(entry));
 
     /// <summary>Starts a trial server of that version with this node's settings, rules and files.</summary>
     /// <returns>The reason why it does not start; null if it starts.</returns>
-    private string? Try(ServerPaths version, NodeConfiguration own, string settings)
+    private string? RunSettingsTrial(ServerPaths version, NodeConfiguration nodeConfig, string settings)
     {
-        var rules = ServerFiles.Read(own.RuleFiles["pg_hba.conf"]).Split('\n');
+        var rules = ServerFiles.Read(nodeConfig.RuleFiles["pg_hba.conf"]).Split('\n');
         return new SettingsTrial(version, work.Cancellation).Run(
-            new TrialSetup(settings, rules) { Files = [.. own.DataEntries, .. own.ConfigEntries], NamesLines = false });
+            new TrialSetup(settings, rules) { Files = [.. nodeConfig.DataEntries, .. nodeConfig.ConfigEntries],
+                ReportsLineNumbers = false });
     }
 
     /// <summary>
@@ -156,18 +158,18 @@ internal sealed class UpgradeJob(
         server.StartClosed();
         var isStarted = Postmaster.WaitFor(
             () => server.HasEnded || postmaster.IsReady || work.Cancellation.IsCancellationRequested,
-            NewData.SilenceTimeout);
+            DataJobSteps.SilenceTimeout);
         work.Cancellation.ThrowIfCancellationRequested();
         if (!isStarted || server.HasEnded)
             throw new IOException($"the new server does not start: {postmaster.LastLogMessage}");
-        server.Stop(NewData.SilenceTimeout);
+        server.Stop(DataJobSteps.SilenceTimeout);
     }
 
     /// <summary>Resolves the paths of the version at that place, and checks that its programs are installed.</summary>
     private ServerPaths FindPaths(ServerPlace place)
     {
-        var context = _context.At(place);
-        context.Options.Check();
+        var context = _context.WithPlace(place);
+        context.Options.Validate();
         if (context.Options.Programs is { } programs)
         {
             var withNamedPrograms = paths with { Programs = programs };
@@ -214,7 +216,7 @@ internal sealed class UpgradeJob(
     /// Checks that the new version knows the settings stored for databases and roles, which the check of
     /// <c>pg_upgrade</c> omits.
     /// </summary>
-    private void CheckStoredSettings(ServerPrograms next, string data)
+    private void CheckStoredSettings(ServerPrograms newPrograms, string data)
     {
         using var session = server.Sessions.Connect(ManagedServer.Timeout);
         var names = session.Query("select distinct split_part(unnest(setconfig), '=', 1) from pg_db_role_setting");
@@ -223,7 +225,7 @@ internal sealed class UpgradeJob(
         {
             try
             {
-                next.Run("postgres", "-C", name, "-D", data);
+                newPrograms.Run("postgres", "-C", name, "-D", data);
             }
             catch (ProgramFailure fault) when (fault.Message.Contains("unrecognized configuration parameter"))
             {

@@ -9,15 +9,15 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class UpstreamCheck : IDisposable
 {
-    private readonly CancellationTokenSource _limit = new(ManagedServer.Timeout);
-    private readonly Stopwatch _sinceEnd = new();
+    private readonly CancellationTokenSource _timeout = new(ManagedServer.Timeout);
+    private readonly Stopwatch _sinceCompletion = new();
     private readonly Task<UpstreamWal> _work;
 
     /// <param name="end">The LSN at which the standby's WAL ends.</param>
     /// <param name="wake">Called on another thread when the check has finished.</param>
     public UpstreamCheck(ServerPaths paths, UpstreamServer upstream, ulong end, ulong segmentSize, Action wake)
     {
-        var programs = new ServerPrograms(paths, _limit.Token);
+        var programs = new ServerPrograms(paths, _timeout.Token);
         _work = Background.Run(() => upstream.ReadWal(programs, end, segmentSize), wake);
     }
 
@@ -27,16 +27,16 @@ internal sealed class UpstreamCheck : IDisposable
     /// <summary>Returns the details with the check's result and the age of that result.</summary>
     public CopyDetails AddTo(CopyDetails details)
     {
-        if (_work.IsCompleted) _sinceEnd.Start();
+        if (_work.IsCompleted) _sinceCompletion.Start();
         return details with
         {
-            SinceCheck = _sinceEnd.Elapsed, Checked = _work.IsCompletedSuccessfully ? _work.Result : null,
+            SinceCheck = _sinceCompletion.Elapsed, Checked = _work.IsCompletedSuccessfully ? _work.Result : null,
         };
     }
 
     public void Dispose()
     {
-        _limit.Cancel();
-        _limit.Dispose();
+        _timeout.Cancel();
+        _timeout.Dispose();
     }
 }

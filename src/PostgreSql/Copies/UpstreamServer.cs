@@ -10,7 +10,8 @@ namespace Ocf.PostgreSql;
 internal sealed record UpstreamServer(string Connection, ulong System)
 {
     /// <summary>Returns the connection string with which the given copy streams from this server.</summary>
-    public string StreamFor(CopyName copy) => $"{Connection} application_name={ServerSettings.NameOf(copy)}";
+    public string StreamingConnectionFor(CopyName copy) =>
+        $"{Connection} application_name={ServerSettings.GetApplicationName(copy)}";
 
     /// <summary>
     /// Runs statements over a replication connection, because clients may have used up the ordinary connections.
@@ -40,17 +41,17 @@ internal sealed record UpstreamServer(string Connection, ulong System)
         var rows = Query(programs, "IDENTIFY_SYSTEM", $"""
             select name, case when name like '%y' then encode(pg_read_binary_file('pg_wal/' || name), 'hex') end
             from pg_ls_dir('pg_wal', false, false) name
-            where name like '________{WalFolder.SegmentOf(end, segmentSize)}' or name like '________.history'
+            where name like '________{WalFolder.GetSegmentSuffix(end, segmentSize)}' or name like '________.history'
             order by length(name) desc, name desc limit 100
             """).ConvertAll(line => line.Split('|'));
         // The row of IDENTIFY_SYSTEM has the system identifier, the timeline, the flushed LSN and the database.
-        if (rows.Find(row => row[0] == $"{System}") is not [_, var number, var lsn, _])
+        if (rows.Find(row => row[0] == $"{System}") is not [_, var timeline, var lsn, _])
             throw new IOException("the server at that address has another database");
-        var last = new WalPosition(ServerOptions.NumberOf(number) ?? 0, WalText.LsnOf(lsn));
-        var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1];
-        if (file is null && last.Timeline != 1) throw new IOException($"its timeline {number} has no history");
-        var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file ?? "")), last);
-        var needed = SentSegment(history, end, segmentSize);
+        var last = new WalPosition(ServerOptions.ParseNumber(timeline) ?? 0, WalText.ParseLsn(lsn));
+        var historyHex = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1];
+        if (historyHex is null && last.Timeline != 1) throw new IOException($"its timeline {timeline} has no history");
+        var history = WalText.ParseHistory(Encoding.UTF8.GetString(Convert.FromHexString(historyHex ?? "")), last);
+        var needed = SegmentSentFrom(history, end, segmentSize);
         var hasNeededWal = last.Lsn <= end || rows.Exists(row => row[0] == needed);
         return new UpstreamWal(history, hasNeededWal);
     }
@@ -60,12 +61,12 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     /// that segment, the server reads the next timeline's file. If a second promotion followed within the same segment,
     /// the server has renamed that file.
     /// </summary>
-    public static string SentSegment(TimelineHistory history, ulong position, ulong segmentSize)
+    public static string SegmentSentFrom(TimelineHistory history, ulong position, ulong segmentSize)
     {
         var timeline = history.Ends.SkipWhile(each => each.Lsn < position).ToList() switch
         {
-            [var read, var next, ..] when read.Lsn / segmentSize == position / segmentSize => next.Timeline,
-            [var read, ..] => read.Timeline,
+            [var current, var next, ..] when current.Lsn / segmentSize == position / segmentSize => next.Timeline,
+            [var current, ..] => current.Timeline,
             _ => 0,
         };
         return ArchivedRange.NameOf(new(timeline, position), segmentSize);

@@ -18,46 +18,46 @@ internal sealed class WalFetch(
     private readonly ArchiveTool _archive = new(paths, options);
 
     /// <summary>Fetches and installs the segments from that LSN on, up to the first that the primary has.</summary>
-    /// <param name="isNeeded">
+    /// <param name="forcesFirstSegment">
     /// Fetch the first segment even if the primary has a file of that name, because the primary cannot send it.
     /// </param>
     /// <returns>The LSN at which the next run should continue; null if the primary has the rest.</returns>
     /// <exception cref="IOException">The archive lacks the first segment.</exception>
-    public ulong? Run(ulong from, bool isNeeded = false)
+    public ulong? Run(ulong from, bool forcesFirstSegment = false)
     {
         var control = ControlFile.Read(paths);
         var history = source.History;
-        var kept = source.WalNames().ToHashSet();
+        var namesOnPrimary = source.ListWalNames().ToHashSet();
         var size = control.SegmentSize;
         var timeline = 0;
-        var first = from - from % size;
-        var known = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1;
-        for (var at = first; ; at += size)
+        var firstLsn = from - from % size;
+        var installedTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1;
+        for (var lsn = firstLsn; ; lsn += size)
         {
             // A segment belongs to the timeline on which it was completed. Zero means that it is still being written.
-            var next = history.Ends.FirstOrDefault(end => end.Lsn >= at + size).Timeline;
-            var name = ArchivedRange.NameOf(new(next, at), size);
-            var mustFetch = isNeeded && at == first;
-            var isOnPrimary = next == 0 || kept.Contains(name);
+            var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + size).Timeline;
+            var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), size);
+            var mustFetch = forcesFirstSegment && lsn == firstLsn;
+            var isOnPrimary = segmentTimeline == 0 || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;
-            if (next == 0) throw RequestCompletion();
-            if (at - first >= MaxBytes) return at;
-            if (next != timeline)
+            if (segmentTimeline == 0) throw RequestCompletion();
+            if (lsn - firstLsn >= MaxBytes) return lsn;
+            if (segmentTimeline != timeline)
             {
-                timeline = next;
+                timeline = segmentTimeline;
                 CheckHistory(timeline, history);
             }
 
             if (Fetch(name, size) is not { } file)
             {
-                if (at > first) return at;
+                if (lsn > firstLsn) return lsn;
                 throw new IOException($"the archive does not give {name}; see {paths.Log}");
             }
 
             Install(file, name, control);
             // Install the history files last. A server that has one before any WAL of that timeline is reported as
             // IsMisled.
-            for (; known < timeline; known++) InstallHistory(known + 1);
+            for (; installedTimeline < timeline; installedTimeline++) InstallHistory(installedTimeline + 1);
         }
     }
 
@@ -90,7 +90,7 @@ internal sealed class WalFetch(
     private void CheckHistory(int timeline, TimelineHistory history)
     {
         if (timeline <= 1 || _archive.FetchHistory(timeline, cancellation) is not { } text) return;
-        var archivedForks = WalText.HistoryOf(text, end: default).Ends.SkipLast(1);
+        var archivedForks = WalText.ParseHistory(text, end: default).Ends.SkipLast(1);
         var primaryForks = history.Ends.TakeWhile(end => end.Timeline != timeline);
         if (!archivedForks.SequenceEqual(primaryForks))
             throw new IOException($"the archive has timeline {timeline} of another server: give each its own archive");
@@ -101,7 +101,7 @@ internal sealed class WalFetch(
         if ((ulong)new FileInfo(file).Length != control.SegmentSize || !ArchiveQueue.IsIntact(file, name)
             || ArchiveQueue.IsForeign(file, control.System, name))
             throw new IOException($"{name} in the archive is damaged, or of another database");
-        using (var segment = File.OpenHandle(file)) DurableFile.Sync(ChildProcess.NumberOf(segment), file);
+        using (var segment = File.OpenHandle(file)) DurableFile.Sync(ChildProcess.GetDescriptorNumber(segment), file);
         Disks.Rename(file, Path.Combine(paths.Wal, name));
         Disks.Sync(paths.Wal);
         new ArchiveQueue(paths).MarkDone([name]);
@@ -112,7 +112,7 @@ internal sealed class WalFetch(
     {
         var file = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         if (timeline == 1 || File.Exists(file)) return;
-        if (source.HistoryFile(timeline) is { } text) ServerFiles.WriteIfChanged(file, text);
+        if (source.ReadHistoryFile(timeline) is { } text) ServerFiles.WriteIfChanged(file, text);
         else new WalFolder(paths.Wal).SkipTimelines(timeline - 1, timeline + 1);
     }
 }

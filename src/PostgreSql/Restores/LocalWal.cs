@@ -4,8 +4,8 @@ namespace Ocf.PostgreSql;
 /// Finds WAL on this node that may be missing from the archive: in the current data, in the archive queue, and in what
 /// repairs and earlier restores have set aside.
 /// </summary>
-/// <param name="others">Further folders, which are searched last.</param>
-internal sealed class LocalWal(ServerPaths paths, params string[] others)
+/// <param name="extraFolders">Further folders, which are searched last.</param>
+internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
 {
     /// <summary>The folders to search, beginning with the WAL folder of the current data.</summary>
     private IEnumerable<string> Folders
@@ -13,10 +13,10 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
         get
         {
             var queue = new ArchiveQueue(paths);
-            string[] roots = [paths.InHome(PreviousData.SetAside), Disks.KeptIn(paths.Wal, PreviousData.SetAside)];
-            var aside = roots.SelectMany(ServerFiles.EntriesOf).OrderDescending(StringComparer.Ordinal)
+            string[] roots = [paths.InHome(PreviousData.SetAside), Disks.AgentPathIn(paths.Wal, PreviousData.SetAside)];
+            var aside = roots.SelectMany(ServerFiles.ListEntries).OrderDescending(StringComparer.Ordinal)
                 .SelectMany(place => new[] { place, $"{place}/data/pg_wal", $"{place}/wal" });
-            return [paths.Wal, queue.Own, queue.Inherited, .. aside, .. others];
+            return [paths.Wal, queue.OwnFolder, queue.InheritedFolder, .. aside, .. extraFolders];
         }
     }
 
@@ -24,14 +24,14 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
     public static bool IsHistory(string? text) => text?.Contains('\t') == true;
 
     /// <summary>Returns the text of that timeline's history file in the folder; null if it has no real one.</summary>
-    public static string? HistoryIn(string folder, int timeline)
+    public static string? ReadHistoryIn(string folder, int timeline)
     {
-        var text = ServerFiles.Peek(Path.Combine(folder, WalFolder.HistoryName(timeline)));
+        var text = ServerFiles.ReadIfAccessible(Path.Combine(folder, WalFolder.HistoryName(timeline)));
         return IsHistory(text) ? text : null;
     }
 
     public string? FindHistory(int timeline) =>
-        Folders.Select(each => HistoryIn(each, timeline)).FirstOrDefault(text => text is not null);
+        Folders.Select(each => ReadHistoryIn(each, timeline)).FirstOrDefault(text => text is not null);
 
     /// <summary>
     /// Returns the local file that has the most WAL of that segment and database, or null if there is none.
@@ -56,20 +56,20 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
     /// </summary>
     public static long CountWrittenBytes(string file, string name, ControlFile control)
     {
-        const int addressAt = 8;
+        const int pageAddressOffset = 8;
         try
         {
             if (!File.Exists(file) || !WalSupply.IsSegmentOf(control, file, name)) return 0;
             using var segment = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var page = new byte[control.PageSize];
             var written = 0L;
-            ulong? first = null;
+            ulong? firstAddress = null;
             while (segment.ReadAtLeast(page, page.Length, throwOnEndOfStream: false) == page.Length)
             {
                 var offset = segment.Position - page.Length;
-                var address = BitConverter.ToUInt64(page, addressAt);
-                first ??= address;
-                if (address != first.Value + (ulong)offset) break;
+                var address = BitConverter.ToUInt64(page, pageAddressOffset);
+                firstAddress ??= address;
+                if (address != firstAddress.Value + (ulong)offset) break;
                 // The unwritten end of a page consists of zeros.
                 written = offset + page.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
             }

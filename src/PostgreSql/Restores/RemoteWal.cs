@@ -20,7 +20,7 @@ internal sealed class RemoteWal(
            where node.Id != context.Self?.Id
            let server = new UpstreamServer(ReplicationLogin.ConnectionTo(node, context.Options, paths), control.System)
            let source = new RepairSource(paths, server, cancellation)
-           where Ask(source.HasSameDatabase)
+           where TryRequest(source.HasSameDatabase)
            select source,
     ];
 
@@ -31,21 +31,21 @@ internal sealed class RemoteWal(
         if (!_requested.Add(name)) return false;
         var download = Path.Combine(Directory.CreateDirectory(_folder).FullName, "download");
         var bytesBefore = new LocalWal(paths, _folder).CountBytesOf(name, control);
-        var mostBytes = bytesBefore;
+        var bestBytes = bytesBefore;
         foreach (var source in Sources)
         {
             WalSupply.CheckRoom(_folder, control);
-            if (!Ask(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
+            if (!TryRequest(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
             var bytes = LocalWal.CountWrittenBytes(download, name, control);
-            if (bytes <= mostBytes) continue;
+            if (bytes <= bestBytes) continue;
             using (var segment = File.OpenHandle(download))
                 DurableFile.Sync((int)segment.DangerousGetHandle(), download);
             Disks.Rename(download, Path.Combine(_folder, name));
-            mostBytes = bytes;
+            bestBytes = bytes;
         }
 
         File.Delete(download);
-        if (mostBytes == bytesBefore) return false;
+        if (bestBytes == bytesBefore) return false;
         ServerLog.Write($"the restore has fetched {name} from another node");
         return true;
     }
@@ -53,7 +53,8 @@ internal sealed class RemoteWal(
     /// <returns>Null if no server has the history file of that timeline.</returns>
     public string? FetchHistory(int timeline)
     {
-        var text = Sources.Select(source => Ask(() => source.HistoryFile(timeline))).FirstOrDefault(LocalWal.IsHistory);
+        var text = Sources.Select(source => TryRequest(() => source.ReadHistoryFile(timeline)))
+            .FirstOrDefault(LocalWal.IsHistory);
         if (text is null) return null;
         Directory.CreateDirectory(_folder);
         ServerFiles.WriteIfChanged(Path.Combine(_folder, WalFolder.HistoryName(timeline)), text);
@@ -65,23 +66,23 @@ internal sealed class RemoteWal(
     public void FetchUnarchived()
     {
         var queue = new ArchiveQueue(paths);
-        var waitingHere = queue.Files.Select(Path.GetFileName).Concat(queue.Ready).ToHashSet();
-        foreach (var name in Sources.SelectMany(source => Ask(source.UnarchivedNames) ?? []).Distinct())
+        var waitingHere = queue.Files.Select(Path.GetFileName).Concat(queue.ReadyNames).ToHashSet();
+        foreach (var name in Sources.SelectMany(source => TryRequest(source.ListUnarchivedNames) ?? []).Distinct())
         {
             var isCompleteHere = queue.IsDone(name) && File.Exists(Path.Combine(paths.Wal, name));
             if (isCompleteHere || waitingHere.Contains(name)) continue;
             // A name begins with the 8 digits of a timeline, and a segment's has 24 before an optional ".partial".
-            if (name.EndsWith(".history", StringComparison.Ordinal)) FetchHistory((int)WalText.Hex(name[..8]));
+            if (name.EndsWith(".history", StringComparison.Ordinal)) FetchHistory((int)WalText.ParseHex(name[..8]));
             else TryFetchSegment(name[..24]);
         }
     }
 
     /// <summary>Runs a request to another server. If it fails, logs that and returns the default value.</summary>
-    private T? Ask<T>(Func<T> question)
+    private T? TryRequest<T>(Func<T> request)
     {
         try
         {
-            return question();
+            return request();
         }
         catch (IOException fault)
         {

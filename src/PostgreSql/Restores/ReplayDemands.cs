@@ -7,7 +7,7 @@ namespace Ocf.PostgreSql;
 internal sealed class ReplayDemands
 {
     private readonly SortedSet<string> _tablespaces = new(StringComparer.Ordinal);
-    private int _prepared;
+    private int _openPrepared;
     private long _walBytes;
 
     /// <summary>The highest number of transactions in this WAL that are prepared at the same time.</summary>
@@ -19,11 +19,11 @@ internal sealed class ReplayDemands
         if (record.CreatedTablespace is ['/', ..] folder) _tablespaces.Add(folder);
         if (record.IsPrepare)
         {
-            _prepared++;
-            MaxPrepared = Math.Max(MaxPrepared, _prepared);
+            _openPrepared++;
+            MaxPrepared = Math.Max(MaxPrepared, _openPrepared);
         }
 
-        if (record.EndsPrepared) _prepared = Math.Max(0, _prepared - 1);
+        if (record.EndsPreparedTransaction) _openPrepared = Math.Max(0, _openPrepared - 1);
     }
 
     /// <exception cref="IOException">The replay would fail.</exception>

@@ -8,26 +8,26 @@ namespace Ocf.PostgreSql;
 internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchived)
 {
     /// <summary>The parsed history. Its last timeline has no end.</summary>
-    public TimelineHistory Forks { get; } = WalText.HistoryOf(Text, new(Timeline, ulong.MaxValue));
+    public TimelineHistory Forks { get; } = WalText.ParseHistory(Text, new(Timeline, ulong.MaxValue));
 
     /// <summary>Chooses the history to follow, from the history files in the archive and on the copies.</summary>
     /// <param name="known">
     /// A position that the history is known to reach; its timeline is zero if nothing is known.
     /// </param>
-    /// <param name="isLeft">See <see cref="KnownWal.IsLeft"/>.</param>
+    /// <param name="isAbandoned">See <see cref="KnownWal.IsLeft"/>.</param>
     /// <param name="start">The start position of the newest backup.</param>
     /// <param name="time">
     /// The target time. If nothing is known, timelines begun by restores after this time are not followed.
     /// </param>
     /// <param name="readLocal">Reads a history file of this database from a copy.</param>
     public static RestoreHistory Find(
-        ArchiveReader archive, ControlFile control, WalPosition known, bool isLeft, WalPosition start, long time,
+        ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition start, long time,
         Func<int, string?> readLocal)
     {
         var timeline = known.Timeline != 0 ? known.Timeline : start.Timeline;
-        var later = archive.FetchHistoriesAbove(timeline);
-        var newest = later.Keys.Append(timeline).Max();
-        var candidates = later.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
+        var laterHistories = archive.FetchHistoriesAbove(timeline);
+        var newest = laterHistories.Keys.Append(timeline).Max();
+        var candidates = laterHistories.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
         var found = candidates.FirstOrDefault(CanFollow);
         if (found is not null) return found;
 
@@ -40,31 +40,32 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
             throw new IOException(
                 $"no running copy has {refusal.Name}, and the archive does not give it ({refusal}): restore on a "
                 + "node whose copy had that timeline");
-        return new(timeline, File.ReadAllText(archive.Fetched), newest);
+        return new(timeline, File.ReadAllText(archive.FetchedFile), newest);
 
         bool CanFollow(RestoreHistory candidate) => known.Timeline == 0
             ? !candidate.HasRestoreAfter(time) && candidate.BelongsToDatabase(control, start, archive)
-            : !isLeft && BackupLabel.Has(candidate.Forks, known);
+            : !isAbandoned && BackupLabel.HistoryContains(candidate.Forks, known);
     }
 
     /// <summary>
     /// Gives the new data the history files up to that ancestor, and placeholders for all other timelines.
     /// </summary>
-    /// <param name="used">The highest timeline that anybody has used. The server begins the next one.</param>
-    public void WriteFiles(string wal, int ancestor, int used)
+    /// <param name="highestUsed">The highest timeline that anybody has used. The server begins the next one.</param>
+    public void WriteFiles(string wal, int ancestor, int highestUsed)
     {
         foreach (var file in Directory.GetFiles(wal, "*.history")) File.Delete(file);
         var timelines = Forks.Ends.Select(end => end.Timeline).Where(number => number > 1 && number <= ancestor);
         foreach (var timeline in timelines)
         {
             var path = Path.Combine(wal, WalFolder.HistoryName(timeline));
-            ServerFiles.WriteIfChanged(path, timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
+            ServerFiles.WriteIfChanged(
+                path, timeline == Timeline ? Text : WalText.DeriveAncestorHistoryFile(timeline, Text));
         }
 
-        new WalFolder(wal).SkipTimelines(own: 1, used + 1);
+        new WalFolder(wal).SkipTimelines(currentTimeline: 1, highestUsed + 1);
     }
 
-    private bool HasRestoreAfter(long time) => WalText.RestoresIn(Text).Any(restore => restore.Time > time);
+    private bool HasRestoreAfter(long time) => WalText.ParseRestores(Text).Any(restore => restore.Time > time);
 
     /// <summary>
     /// Whether this history belongs to the backup's database. Another database may have written to the archive, which
@@ -74,8 +75,9 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     private bool BelongsToDatabase(ControlFile control, WalPosition backup, ArchiveReader archive)
     {
         if (Forks.Ends is not [.., var fork, _]) return false;
-        var first = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);
-        var isArchived = archive.Fetch(first) is null;
-        return isArchived ? WalSupply.IsSegmentOf(control, archive.Fetched, first) : BackupLabel.Has(Forks, backup);
+        var firstSegment = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);
+        var isArchived = archive.Fetch(firstSegment) is null;
+        return isArchived ? WalSupply.IsSegmentOf(
+            control, archive.FetchedFile, firstSegment) : BackupLabel.HistoryContains(Forks, backup);
     }
 }

@@ -7,7 +7,7 @@ namespace Ocf.PostgreSql;
 /// may be killed at any point.
 /// </summary>
 internal sealed class RestoreJob(
-    ServerPaths paths, ManagedServer server, NewData work, ProcedureFacts facts, RestorePreparation files)
+    ServerPaths paths, ManagedServer server, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
 {
     private readonly CopyContext _context = server.Context;
 
@@ -17,7 +17,7 @@ internal sealed class RestoreJob(
     /// </summary>
     public void Check(bool isPrimary)
     {
-        files.AwaitCleanUp();
+        preparation.AwaitCleanUp();
         if (isPrimary)
         {
             // A commit flushes the WAL before it, which may end with the restore point that is the target.
@@ -25,8 +25,8 @@ internal sealed class RestoreJob(
             session.Query("set synchronous_commit = local; select pg_current_xact_id()");
         }
 
-        var source = new RestoreSource(paths, _context, work, facts, files) { IsServerRunning = true };
-        if (source.NeedsRoomOfPresentData)
+        var source = new RestoreSource(paths, _context, work, facts, preparation) { IsServerRunning = true };
+        if (source.MustSetDataAsideFirst)
         {
             source.FetchUnarchivedWal();
             source.CheckRoom();
@@ -37,42 +37,42 @@ internal sealed class RestoreJob(
             prepared.Search.Demands.CheckTablespaces();
             var laterWalBytes = Math.Max(0, (long)facts.Known.End.Lsn - (long)prepared.Search.End.Lsn);
             prepared.Search.Demands.CheckRoom(paths, prepared.Staged, laterWalBytes);
-            files.Prepared = prepared;
+            preparation.Prepared = prepared;
         }
     }
 
     /// <summary>Stops the server, and replaces its data with the restored data.</summary>
     public void Run()
     {
-        files.AwaitCleanUp();
+        preparation.AwaitCleanUp();
         server.Stop(ManagedServer.Timeout);
         // After an interrupted attempt, put the previous data back and begin again.
         ReplacementMark.Read(paths)?.PutBack(paths);
         var queue = new ArchiveQueue(paths);
         queue.EnqueueReady();
 
-        var source = new RestoreSource(paths, _context, work, facts, files);
+        var source = new RestoreSource(paths, _context, work, facts, preparation);
         // Unless the fetch needs its folders, the present data stays in place until the restore is known to work.
-        var mark = files.Prepared is null && source.NeedsRoomOfPresentData ? SetPresentDataAside() : null;
-        var prepared = files.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
-        files.Prepared = null;
-        var (end, lastCommit) = prepared.Search.Stop ?? throw new IOException("the WAL has no consistent end");
-        var command = prepared.Supply.CutOffAt(
+        var mark = preparation.Prepared is null && source.MustSetDataAsideFirst ? SetPresentDataAside() : null;
+        var prepared = preparation.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
+        preparation.Prepared = null;
+        var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
+        var restoreCommand = prepared.Supply.CutOffAt(
             end, source.ArchiveFor(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
 
         mark ??= SetPresentDataAside();
         Install(prepared.Staged);
-        var timeline = Recover(prepared.History, end, command, prepared.Search.Demands);
+        var timeline = Recover(prepared.History, end, restoreCommand, prepared.Search.Demands);
 
         // Arrange for the replayed WAL that the archive lacks, and the new timeline's history file, to be archived.
         if (prepared.Control.System != facts.Record.System) queue.Abandon();
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
-        queue.MarkDone(queue.Ready);
+        queue.MarkDone(queue.ReadyNames);
         var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         ServerFiles.WriteIfChanged(
             historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
         queue.MarkReady(WalFolder.HistoryName(timeline));
-        EndSegment();
+        SwitchWalSegment();
         var endOfWal = StopsAtEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
         mark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
     }
@@ -84,7 +84,7 @@ internal sealed class RestoreJob(
     private ReplacementMark SetPresentDataAside()
     {
         var mark = ReplacementMark.Begin(paths, work, facts.Procedure.Id);
-        work.Mark(RebuildStage.Copying, spaces: []);
+        work.WriteMark(RebuildStage.Copying, tablespaces: []);
         return mark;
     }
 
@@ -97,42 +97,44 @@ internal sealed class RestoreJob(
         OwnedFiles.Wal(staged.Wal).Delete();
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         var tablespaces = staged.Tablespaces.Count > 0 ? staged.Tablespaces : OwnedFiles.TablespacesOf(staged.Data);
-        work.Install(staged, work.Mark(RebuildStage.Repairing, tablespaces.Values));
+        work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces.Values));
     }
 
     /// <summary>Replays the WAL up to the end, stops the server, and verifies the new timeline's fork.</summary>
     /// <returns>The timeline that the server has begun.</returns>
-    private int Recover(RestoreHistory history, WalPosition end, string command, ReplayDemands demands)
+    private int Recover(RestoreHistory history, WalPosition end, string restoreCommand, ReplayDemands demands)
     {
         var postmaster = new Postmaster(paths);
-        var used = Math.Max(facts.Record.Timeline, history.NewestArchived);
-        var prepared = demands.MaxPrepared + ServerFiles.EntriesOf(paths.InData("pg_twophase")).Length;
-        server.StartRecovery(end.Timeline, command, prepared, () => history.WriteFiles(paths.Wal, end.Timeline, used));
+        var highestUsed = Math.Max(facts.Record.Timeline, history.NewestArchived);
+        var preparedTransactions = demands.MaxPrepared + ServerFiles.ListEntries(paths.InData("pg_twophase")).Length;
+        server.StartRecovery(end.Timeline, restoreCommand, preparedTransactions, () =>
+            history.WriteFiles(paths.Wal, end.Timeline, highestUsed));
         if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
         if (server.HasEnded)
             throw new IOException($"the recovery has failed: {postmaster.LastLogMessage}; see {paths.Log}");
-        server.Stop(NewData.SilenceTimeout);
+        server.Stop(DataJobSteps.SilenceTimeout);
 
-        var begun = ControlFile.Read(paths).Checkpoint;
-        if (begun.Timeline <= used)
+        var checkpoint = ControlFile.Read(paths).Checkpoint;
+        if (checkpoint.Timeline <= highestUsed)
             throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
-        var fork = new WalFolder(paths.Wal).HistoryUpTo(begun).Ends.SkipLast(1).LastOrDefault();
+        var fork = new WalFolder(paths.Wal).ReadHistoryUpTo(checkpoint).Ends.SkipLast(1).LastOrDefault();
         if (fork != end)
             throw new IOException(
                 $"the recovery has ended at {CopyWords.Lsn(fork.Lsn)} on timeline {fork.Timeline}, and its target is "
                 + $"{CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}; see {paths.Log}");
-        return begun.Timeline;
+        return checkpoint.Timeline;
     }
 
     /// <summary>
     /// Switches to a new WAL segment, so that the following promotion does not fork within the same one. See
-    /// <see cref="UpstreamServer.SentSegment"/>.
+    /// <see cref="UpstreamServer.SegmentSentFrom"/>.
     /// </summary>
-    private void EndSegment() => work.Programs.Run(
+    private void SwitchWalSegment() => work.Programs.Run(
     [
         "sh", "-c", """echo 'select pg_switch_wal()' | "$@" """, "sh", "postgres", "--single", "-D", paths.ConfigFolder,
-        $"--config_file={ServerSettings.FileOf(paths)}", "--exit_on_error=on", .. ServerLimits.Raised(paths),
+        $"--config_file={ServerSettings.GetFilePath(paths)}", "--exit_on_error=on",
+        .. ServerLimits.GetRaisingArguments(paths),
         "postgres",
     ]);
 }

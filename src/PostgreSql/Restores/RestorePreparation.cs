@@ -20,7 +20,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     /// The prefixes of the lines in the list file. A line names a tablespace folder in which the backup is staged, or
     /// to which the operator's backup command has written directly.
     /// </summary>
-    private const string Staged = "staged ", Written = "written ";
+    private const string StagedPrefix = "staged ", WrittenPrefix = "written ";
 
     /// <summary>Null unless the check has prepared everything.</summary>
     public PreparedRestore? Prepared { get; set; }
@@ -28,11 +28,11 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     /// <summary>Deletes all files of a restore that have not become the data of this copy.</summary>
     public static void Discard(ServerPaths paths)
     {
-        if (!File.Exists(NoteOf(paths))) return;
+        if (!File.Exists(ListFileOf(paths))) return;
         DiscardBackup(paths);
         if (Directory.Exists(WalSupply.FolderOf(paths))) ServerFiles.Remove(WalSupply.FolderOf(paths));
-        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
-        DurableFile.Delete(NoteOf(paths));
+        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.AgentFolderName));
+        DurableFile.Delete(ListFileOf(paths));
     }
 
     public void AwaitCleanUp() => Task.WaitAny(cleanUp);
@@ -44,24 +44,26 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     {
         DiscardBackup(paths);
         ServerFiles.WriteIfChanged(
-            NoteOf(paths), string.Concat(tablespaces.Values.Select(folder => $"{Staged}{folder}\n")));
+            ListFileOf(paths), string.Concat(tablespaces.Values.Select(folder => $"{StagedPrefix}{folder}\n")));
         return new StagedData(paths, tablespaces, StagedData.ForRestore);
     }
 
-    public void NoteWrittenTablespaces(StagedData staged) =>
-        File.AppendAllLines(NoteOf(paths), staged.FindWrittenTablespaces().Select(folder => Written + folder));
+    public void RecordWrittenTablespaces(StagedData staged) =>
+        File.AppendAllLines(
+            ListFileOf(paths), staged.FindWrittenTablespaces().Select(folder => WrittenPrefix + folder));
 
     /// <summary>The file that lists the folders to clean up. It exists while a restore may have left files.</summary>
-    private static string NoteOf(ServerPaths paths) => paths.InHome("restore");
+    private static string ListFileOf(ServerPaths paths) => paths.InHome("restore");
 
     private static void DiscardBackup(ServerPaths paths)
     {
         var inUse = OwnedFiles.TablespacesOf(paths.Data).Values;
-        foreach (var line in ServerFiles.Read(NoteOf(paths)).Split('\n'))
+        foreach (var line in ServerFiles.Read(ListFileOf(paths)).Split('\n'))
         {
             var folder = line.Split(' ', 2)[^1];
-            if (line.StartsWith(Staged, StringComparison.Ordinal)) StagedData.Discard(folder, StagedData.ForRestore);
-            else if (line.StartsWith(Written, StringComparison.Ordinal) && !inUse.Contains(folder))
+            if (line.StartsWith(StagedPrefix, StringComparison.Ordinal))
+                StagedData.Discard(folder, StagedData.ForRestore);
+            else if (line.StartsWith(WrittenPrefix, StringComparison.Ordinal) && !inUse.Contains(folder))
                 OwnedFiles.Tablespace(folder, paths).Delete();
         }
 

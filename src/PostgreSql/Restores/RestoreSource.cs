@@ -8,10 +8,11 @@ namespace Ocf.PostgreSql;
 /// and changes nothing of the present data, whose server may run meanwhile.
 /// </summary>
 internal sealed class RestoreSource(
-    ServerPaths paths, CopyContext context, NewData work, ProcedureFacts facts, RestorePreparation files)
+    ServerPaths paths, CopyContext context, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
 {
     /// <summary>A standby may need a moment to receive the WAL that its primary has reported.</summary>
-    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5), Pause = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5),
+        PollInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly DatabaseGoal _goal = facts.Procedure.Goal;
     private readonly BaseBackups _backups = new(paths, context.Options, work);
@@ -20,14 +21,14 @@ internal sealed class RestoreSource(
     /// Whether the current data must be moved away before the backup is fetched, because the operator's backup command
     /// would write the backup's tablespaces over it.
     /// </summary>
-    public bool NeedsRoomOfPresentData => context.Options.Stanza == "" && OwnedFiles.TablespacesOf(paths.Data).Count > 0
+    public bool MustSetDataAsideFirst => context.Options.Stanza == "" && OwnedFiles.TablespacesOf(paths.Data).Count > 0
         && FindSetAsideData() is null;
 
     /// <summary>Whether this node's copy may still get more WAL.</summary>
     public bool IsServerRunning { get; init; }
 
     /// <summary>The highest LSN at which a usable backup may end.</summary>
-    private ulong LastBackupEnd =>
+    private ulong MaxBackupEnd =>
         _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : ulong.MaxValue;
 
     /// <summary>
@@ -46,7 +47,7 @@ internal sealed class RestoreSource(
     /// <param name="backupBytes">The size of the backup; zero to assume that of the present data.</param>
     public void CheckRoom(long backupBytes = 0)
     {
-        var sizes = new DataFolder(paths).Sizes(paths.Data);
+        var sizes = new DataFolder(paths).MeasureSizes(paths.Data);
         // The first entry is the data directory. The tablespaces are assumed to have their present sizes.
         if (backupBytes > 0) sizes[0].Bytes = backupBytes - sizes.Skip(1).Sum(each => each.Bytes);
         if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
@@ -58,7 +59,7 @@ internal sealed class RestoreSource(
     /// </summary>
     public void FetchUnarchivedWal()
     {
-        files.Stage([]);
+        preparation.Stage([]);
         RemoteWalOf(ControlFile.Read(paths)).FetchUnarchived();
     }
 
@@ -71,8 +72,8 @@ internal sealed class RestoreSource(
     {
         if (prepared.Search.IsFinished) return prepared;
         // A failover since the check may have abandoned WAL that the search has read.
-        if (KnownEnd(prepared.Control).Timeline > prepared.History.Timeline) return Prepare();
-        Search(prepared);
+        if (FindKnownEnd(prepared.Control).Timeline > prepared.History.Timeline) return Prepare();
+        SearchWal(prepared);
         return prepared;
     }
 
@@ -89,15 +90,16 @@ internal sealed class RestoreSource(
 
     private PreparedRestore Prepare(SetAsideData data, ControlFile control)
     {
-        var staged = files.Stage(data.Tablespaces);
+        var staged = preparation.Stage(data.Tablespaces);
         if (Disks.FindShortage(data.Sizes) is { } shortage) throw new IOException(shortage);
         data.CopyTo(staged, work);
         var origin = new ReplayOrigin(control.Redo, Math.Max(control.ConsistentFrom, control.Checkpoint.Lsn + 1));
-        var prepared = Begin(staged, control, FindHistory(staged, control, origin.Start), origin, ulong.MaxValue);
-        if (!BackupLabel.Has(prepared.History.Forks, control.Checkpoint))
+        var prepared =
+            CreateSearch(staged, control, FindHistory(staged, control, origin.Start), origin, ulong.MaxValue);
+        if (!BackupLabel.HistoryContains(prepared.History.Forks, control.Checkpoint))
             throw new IOException("the data that was set aside here had diverged: restore to a time instead");
-        Search(prepared);
-        if (!prepared.Search.HasTarget) throw new IOException($"the data lacks WAL: {prepared.Supply.Gap}");
+        SearchWal(prepared);
+        if (!prepared.Search.HasTarget) throw new IOException($"the data lacks WAL: {prepared.Supply.GapDescription}");
         return prepared;
     }
 
@@ -106,29 +108,29 @@ internal sealed class RestoreSource(
     {
         if (!context.Settings.HasBackups)
             throw new IOException("the data that was set aside is not usable on this node, and there are no backups");
-        var ownHistory = LocalWal.HistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
-            ? WalText.HistoryOf(text, facts.Known.End with { Lsn = ulong.MaxValue })
+        var ownHistory = LocalWal.ReadHistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
+            ? WalText.ParseHistory(text, facts.Known.End with { Lsn = ulong.MaxValue })
             : null;
-        var fetched = Choose(facts.Known.System, ownHistory, LastBackupEnd) ?? throw NoBackup();
+        var fetched = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw NoBackupError();
         var staged = Fetch(fetched);
         // pgBackRest can read the archive only with data of its database, so a backup is fetched first. The history may
         // then rule it out.
         var control = ControlFile.Read(paths with { Data = staged.Data });
-        var history = FindHistory(staged, control, BackupLabel.StartIn(staged.Data));
-        var backup = Choose(control.System, history.Forks, LastBackupEnd) ?? throw NoBackup();
+        var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
+        var backup = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw NoBackupError();
         var until = ulong.MaxValue;
         while (true)
         {
-            var prepared = Begin(staged, control, history, backup.Origin ?? OriginOf(staged), until);
+            var prepared = CreateSearch(staged, control, history, backup.Origin ?? OriginOf(staged), until);
             var start = prepared.Search.End;
-            if (BackupLabel.Has(history.Forks, start)) Search(prepared);
+            if (BackupLabel.HistoryContains(history.Forks, start)) SearchWal(prepared);
             if (prepared.Search.HasTarget)
                 return backup == fetched ? prepared : prepared with { Staged = Fetch(backup) };
             until = prepared.Search.ConsistentAt ?? until;
             if (backup.Origin is { ConsistentAt: { } end })
             {
                 // pgBackRest lists where each backup ends, so an older one can be searched before it is fetched.
-                backup = Choose(control.System, history.Forks, end - 1) ?? throw NoBackup();
+                backup = ChooseBackup(control.System, history.Forks, end - 1) ?? throw NoBackupError();
             }
             else
             {
@@ -153,44 +155,44 @@ internal sealed class RestoreSource(
         }
         catch (IOException fault)
         {
-            throw new IOException($"{NoBackup().Message}: {fault.Message}");
+            throw new IOException($"{NoBackupError().Message}: {fault.Message}");
         }
 
-        return BackupLabel.StartIn(staged.Data).IsBehind(start) ? older : throw NoBackup();
+        return BackupLabel.ReadStart(staged.Data).IsBehind(start) ? older : throw NoBackupError();
     }
 
-    private BaseBackup? Choose(ulong system, TimelineHistory? history, ulong endsBy) =>
+    private BaseBackup? ChooseBackup(ulong system, TimelineHistory? history, ulong endsBy) =>
         _backups.Choose(_goal.Time, system, history, mayBeForeign: !facts.Known.IsLeft, endsBy);
 
     private StagedData Fetch(BaseBackup backup)
     {
-        var staged = files.Stage(_backups.TablespacesOf(backup));
+        var staged = preparation.Stage(_backups.TablespacesOf(backup));
         CheckRoom(backup.Bytes);
         try
         {
-            _backups.Fetch(backup, staged, new DataFolder(paths).Sizes("").Sum(each => each.Bytes));
+            _backups.Fetch(backup, staged, new DataFolder(paths).MeasureSizes("").Sum(each => each.Bytes));
         }
         finally
         {
-            files.NoteWrittenTablespaces(staged);
+            preparation.RecordWrittenTablespaces(staged);
         }
 
         return staged;
     }
 
-    private IOException NoBackup()
+    private IOException NoBackupError()
     {
-        var what = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
+        var problem = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
             ? $"{_goal.Moment()} is not in the WAL of the present history after any backup"
             : $"there is no backup that leads to {_goal.Moment()}";
         return new IOException(context.Options.Stanza == ""
-            ? $"{what} that '{DatabaseSettings.BackupKey}' gives"
-            : $"{what}, and none from before an upgrade counts; "
+            ? $"{problem} that '{DatabaseSettings.BackupKey}' gives"
+            : $"{problem}, and none from before an upgrade counts; "
                 + $"see 'pgbackrest --stanza={context.Options.Stanza} info'");
     }
 
     private ReplayOrigin OriginOf(StagedData staged) => new(
-        BackupLabel.StartIn(staged.Data),
+        BackupLabel.ReadStart(staged.Data),
         BackupLabel.IsFromStandby(staged.Data)
             ? ControlFile.Read(paths with { Data = staged.Data }).ConsistentFrom
             : null);
@@ -199,12 +201,12 @@ internal sealed class RestoreSource(
     /// Returns the position that the WAL is known to reach, or the default if none is known. Even if all copies are
     /// lost, the cluster knows how far the last primary had archived.
     /// </summary>
-    private WalPosition KnownEnd(ControlFile control)
+    private WalPosition FindKnownEnd(ControlFile control)
     {
         if (control.System != facts.Known.System) return default;
         if (facts.Known.End.Timeline != 0) return facts.Known.End;
         if (facts.Archived is not { } range || !WalFolder.IsSegment(range.To)) return default;
-        var timeline = (int)WalText.Hex(range.To[..8]);
+        var timeline = (int)WalText.ParseHex(range.To[..8]);
         return new WalPosition(timeline, range.EndLsn(control.SegmentSize));
     }
 
@@ -215,17 +217,17 @@ internal sealed class RestoreSource(
         var archive = ArchiveFor(staged);
         var isPresentDatabase = control.System == facts.Record.System;
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
-        return RestoreHistory.Find(archive, control, KnownEnd(control), facts.Known.IsLeft, start, time, ReadLocal);
+        return RestoreHistory.Find(archive, control, FindKnownEnd(control), facts.Known.IsLeft, start, time, ReadLocal);
 
         // A history file does not identify its database, and the set-aside folders may hold files of another one.
         string? ReadLocal(int timeline)
         {
-            if (isPresentDatabase && LocalWal.HistoryIn(paths.Wal, timeline) is { } current) return current;
+            if (isPresentDatabase && LocalWal.ReadHistoryIn(paths.Wal, timeline) is { } current) return current;
             if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
-                && LocalWal.HistoryIn(work.Previous.WalIn(place), timeline) is { } setAside)
+                && LocalWal.ReadHistoryIn(work.Previous.WalIn(place), timeline) is { } setAside)
                 return setAside;
-            if (archive.Fetch(WalFolder.HistoryName(timeline)) is null) return File.ReadAllText(archive.Fetched);
-            if (LocalWal.HistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
+            if (archive.Fetch(WalFolder.HistoryName(timeline)) is null) return File.ReadAllText(archive.FetchedFile);
+            if (LocalWal.ReadHistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
             if (!isPresentDatabase) return null;
             return new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline)
                 ?? RemoteWalOf(control).FetchHistory(timeline);
@@ -233,12 +235,12 @@ internal sealed class RestoreSource(
     }
 
     /// <summary>Sets up the WAL supply and a target search that has read nothing yet.</summary>
-    private PreparedRestore Begin(
+    private PreparedRestore CreateSearch(
         StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong until)
     {
         var localWal = new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths));
         var supply = new WalSupply(paths, control, history.Forks, localWal);
-        var search = new TargetSearch(_goal, origin, until, ServerPaths.VersionIn(paths.Home) ?? 0);
+        var search = new TargetSearch(_goal, origin, until, ServerPaths.ReadVersionFile(paths.Home) ?? 0);
         return new PreparedRestore(staged, control, history, supply, search);
     }
 
@@ -246,27 +248,28 @@ internal sealed class RestoreSource(
     /// Reads the WAL from the archive, this node and the other nodes until the target is found or the WAL ends.
     /// </summary>
     /// <exception cref="IOException">WAL is missing that may be needed for the target.</exception>
-    private void Search(PreparedRestore prepared)
+    private void SearchWal(PreparedRestore prepared)
     {
         var (staged, control, history, supply, search) = prepared;
         var archive = ArchiveFor(staged);
-        var known = KnownEnd(control);
-        var needed = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
+        var known = FindKnownEnd(control);
+        var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
         // The segment that the primary still writes must come from this node's stream. Otherwise the check would
         // pass on a node that cannot get the last records once the other servers have stopped.
         var remoteLimit = facts.Known.IsLeft ? ulong.MaxValue : known.Lsn;
         var remote = RemoteWalOf(control);
-        Feed();
+        ReadAvailableWal();
         var waited = Stopwatch.StartNew();
-        while (IsShort() && IsServerRunning && waited.Elapsed < StreamTimeout)
+        while (IsWalMissing() && IsServerRunning && waited.Elapsed < StreamTimeout)
         {
-            work.Cancellation.WaitHandle.WaitOne(Pause);
-            Feed();
+            work.Cancellation.WaitHandle.WaitOne(PollInterval);
+            ReadAvailableWal();
         }
 
         if (search.IsFinished || search.EndsAtNamedCommit) return;
-        if (IsShort()) throw Shortfall(search, $"before {CopyWords.Lsn(needed)}{HolderOf(known)}: {supply.Gap}");
+        if (IsWalMissing()) throw MissingWalError(
+            search, $"before {CopyWords.Lsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
         try
         {
             if (!supply.EndsInPresentData || known == default)
@@ -274,28 +277,28 @@ internal sealed class RestoreSource(
         }
         catch (IOException fault)
         {
-            throw Shortfall(search, $"because {fault.Message}");
+            throw MissingWalError(search, $"because {fault.Message}");
         }
 
         // Without a copy, only a later commit shows that the archive has all commits up to that time.
         var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
         if (_goal is { Target: null, Time: not DatabaseGoal.Latest } && !hasCopy)
-            throw Shortfall(search, $"before {_goal.Moment()}, and no copy shows whether commits are missing");
+            throw MissingWalError(search, $"before {_goal.Moment()}, and no copy shows whether commits are missing");
 
-        bool IsShort() => !search.IsFinished && search.End.Lsn < needed;
+        bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
 
         // Reads the available WAL, and continues whenever another node delivers a segment that was missing.
-        void Feed()
+        void ReadAvailableWal()
         {
             do supply.Feed(search, archive);
-            while (IsShort() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
+            while (IsWalMissing() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
         }
     }
 
     private RemoteWal RemoteWalOf(ControlFile control) => new(paths, context, control, work.Cancellation);
 
     /// <summary>Returns the clause of an error message that says who has reached that position.</summary>
-    private string HolderOf(WalPosition known)
+    private string DescribeHolder(WalPosition known)
     {
         if (_goal.Target is { Kind: RestoreTargetKind.Lsn }) return "";
         return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End
@@ -303,9 +306,9 @@ internal sealed class RestoreSource(
             : ", which the database has reached";
     }
 
-    private IOException Shortfall(TargetSearch search, string why)
+    private IOException MissingWalError(TargetSearch search, string why)
     {
-        var remedy = search.Stop switch
+        var remedy = search.BestStop switch
         {
             null => "",
             (_, not 0 and var time) when _goal.Target is null or { Kind: RestoreTargetKind.SetAside } =>

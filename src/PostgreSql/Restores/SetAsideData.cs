@@ -13,7 +13,7 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     /// </summary>
     private static readonly string[] NotCopied = ["pg_wal", "pg_replslot"];
 
-    private readonly string _data = Path.Combine(Disks.Near(paths.Data, paths, place), "data");
+    private readonly string _data = Path.Combine(Disks.OnSameMountAs(paths.Data, paths, place), "data");
 
     public Dictionary<string, string> Tablespaces => OwnedFiles.TablespacesOf(_data);
 
@@ -29,32 +29,33 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     /// </summary>
     public ControlFile? ReadControlFile()
     {
-        var own = paths with { Data = _data };
-        var isUsable = own.HasData
-            && new Postmaster(own).Id is null
-            && !File.Exists(own.InData("backup_label"))
+        var asidePaths = paths with { Data = _data };
+        var isUsable = asidePaths.HasData
+            && new Postmaster(asidePaths).Id is null
+            && !File.Exists(asidePaths.InData("backup_label"))
             && Tablespaces.All(each => Directory.Exists(FolderOf(each)));
         if (!isUsable) return null;
-        var control = ControlFile.Read(own);
+        var control = ControlFile.Read(asidePaths);
         return control is { IsInBackup: false, State: "shut down" or "shut down in recovery" or "in archive recovery" }
             ? control
             : null;
     }
 
-    public void CopyTo(StagedData staged, NewData work)
+    public void CopyTo(StagedData staged, DataJobSteps work)
     {
         staged.Check();
         Directory.CreateDirectory(Path.Combine(staged.Data, "pg_replslot"));
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         ServerLog.Write($"copy the data in {_data}");
-        work.RunWatching(staged, Sizes.Sum(each => each.Bytes), programs =>
+        work.RunWithSizeProgress(staged, Sizes.Sum(each => each.Bytes), programs =>
         {
-            var entries = ServerFiles.EntriesOf(_data).Where(each => !NotCopied.Contains(Path.GetFileName(each)));
+            var entries = ServerFiles.ListEntries(_data).Where(each => !NotCopied.Contains(Path.GetFileName(each)));
             foreach (var entry in entries) programs.Run("cp", "-a", "--reflink=auto", entry, staged.Data);
-            foreach (var space in Tablespaces)
+            foreach (var tablespace in Tablespaces)
             {
-                Directory.CreateDirectory(staged.Tablespace(space.Key));
-                programs.Run("cp", "-a", "--reflink=auto", $"{FolderOf(space)}/.", staged.Tablespace(space.Key));
+                Directory.CreateDirectory(staged.Tablespace(tablespace.Key));
+                programs.Run(
+                    "cp", "-a", "--reflink=auto", $"{FolderOf(tablespace)}/.", staged.Tablespace(tablespace.Key));
             }
 
             // Sync the copy here, because the server syncs its files only after a crash.
@@ -63,6 +64,6 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     }
 
     /// <summary>Returns the folder to which a tablespace, given by its OID and real folder, was moved.</summary>
-    private string FolderOf(KeyValuePair<string, string> space) =>
-        $"{Disks.Near(space.Value, paths, place)}/tablespace-{space.Key}";
+    private string FolderOf(KeyValuePair<string, string> tablespace) =>
+        $"{Disks.OnSameMountAs(tablespace.Value, paths, place)}/tablespace-{tablespace.Key}";
 }

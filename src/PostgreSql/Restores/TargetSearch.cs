@@ -8,19 +8,19 @@ namespace Ocf.PostgreSql;
 /// to that commit, and if there is no later commit it fails. This search instead stops just after the last commit
 /// before the target.
 /// </summary>
-/// <param name="until">
+/// <param name="endLsn">
 /// The LSN at which the search ends, because a search from a newer backup has covered the rest.
 /// </param>
 /// <param name="version">The major version of PostgreSQL.</param>
-internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong until, int version)
+internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong endLsn, int version)
 {
     private long _lastCommit;
     private bool _hasRestorePoint;
 
     /// <summary>Where the last record that was read begins, so that more WAL can be read later.</summary>
-    public ulong? LastRecord { get; private set; }
+    public ulong? LastRecordLsn { get; private set; }
 
-    public ulong ResumesAt => LastRecord ?? origin.Start.Lsn;
+    public ulong ResumeLsn => LastRecordLsn ?? origin.Start.Lsn;
 
     /// <summary>The end of the WAL that was read.</summary>
     public WalPosition End { get; private set; } = origin.Start;
@@ -31,7 +31,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>
     /// The best end of the replay so far, with the last commit before it. Null before the data is consistent.
     /// </summary>
-    public (WalPosition End, long LastCommit)? Stop { get; private set; }
+    public (WalPosition End, long LastCommit)? BestStop { get; private set; }
 
     /// <summary>Whether later WAL cannot change the result.</summary>
     public bool IsFinished { get; private set; }
@@ -40,8 +40,8 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
 
     public bool HasPassedTarget { get; private set; }
 
-    /// <summary>Whether <see cref="Stop"/> is the target, provided that no WAL is missing.</summary>
-    public bool HasTarget => Stop is not null && goal.Target?.Kind switch
+    /// <summary>Whether <see cref="BestStop"/> is the target, provided that no WAL is missing.</summary>
+    public bool HasTarget => BestStop is not null && goal.Target?.Kind switch
     {
         null or RestoreTargetKind.SetAside => true,
         RestoreTargetKind.RestorePoint => _hasRestorePoint,
@@ -52,27 +52,27 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// Whether the target time is exactly that of the last available commit. By naming that time, the operator accepts
     /// the loss of anything later.
     /// </summary>
-    public bool EndsAtNamedCommit => Stop?.LastCommit == goal.Time;
+    public bool EndsAtNamedCommit => BestStop?.LastCommit == goal.Time;
 
     /// <summary>Processes the next record of the WAL.</summary>
     public void Add(WalRecord record)
     {
         HasPassedTarget = IsAfterTarget(record);
-        IsFinished = HasPassedTarget || record.Start >= until;
+        IsFinished = HasPassedTarget || record.Start >= endLsn;
         if (IsFinished) return;
-        LastRecord = record.Start;
+        LastRecordLsn = record.Start;
         End = record.End;
         Demands.Add(record);
         if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;
-        var reachesConsistency = record.End.Lsn >= origin.ConsistentAt || record.EndedBackup == origin.Start.Lsn;
+        var reachesConsistency = record.End.Lsn >= origin.ConsistentAt || record.EndedBackupStart == origin.Start.Lsn;
         if (reachesConsistency) ConsistentAt ??= End.Lsn;
         if (ConsistentAt is not null)
         {
             // The point of consistency is the earliest possible stop.
-            if (!wasConsistent || MayStopAt(record)) Stop = (End, _lastCommit);
-            if (IsNamedPoint(record)) _hasRestorePoint = true;
+            if (!wasConsistent || MayStopAt(record)) BestStop = (End, _lastCommit);
+            if (IsTargetRestorePoint(record)) _hasRestorePoint = true;
         }
 
         IsFinished = IsTarget(record);
@@ -91,18 +91,18 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     {
         { Kind: RestoreTargetKind.Lsn } target => record.End.Lsn >= target.Number,
         { Kind: RestoreTargetKind.Transaction } target =>
-            record.EndedTransaction(version) == unchecked((uint)target.Number),
+            record.GetEndedTransactionId(version) == unchecked((uint)target.Number),
         _ => false,
     };
 
-    private bool IsNamedPoint(WalRecord record) =>
+    private bool IsTargetRestorePoint(WalRecord record) =>
         goal.Target is { Kind: RestoreTargetKind.RestorePoint } target && record.RestorePointName == target.Name;
 
     /// <summary>Whether the replay may end after this record. A null target means that the goal is a time.</summary>
     private bool MayStopAt(WalRecord record) => goal.Target?.Kind switch
     {
         null => goal.TakesAllWal || record.TransactionTime is not null,
-        RestoreTargetKind.RestorePoint => IsNamedPoint(record),
+        RestoreTargetKind.RestorePoint => IsTargetRestorePoint(record),
         _ => true,
     };
 }

@@ -20,14 +20,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private static readonly uint[] LookAhead = [1, 2, 3, 4, 5, 6, 8, 12, 16, 32, 64, 256];
 
     private readonly string _folder = FolderOf(paths);
-    private readonly ulong _size = control.SegmentSize;
+    private readonly ulong _segmentSize = control.SegmentSize;
     private readonly SortedSet<string> _unarchived = new(StringComparer.Ordinal);
 
     /// <summary>
     /// The segment that was requested last: its number, why the archive did not deliver it, and the local file that was
     /// used instead.
     /// </summary>
-    private (ulong Number, ArchiveRefusal? Refusal, string? LocalFile) _last;
+    private (ulong Number, ArchiveRefusal? Refusal, string? LocalFile) _lastRequest;
 
     /// <summary>The name of a fetched segment that is deleted when the next one is requested.</summary>
     private string? _expendable;
@@ -36,18 +36,18 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private string? _lastArchived;
 
     /// <summary>Why there is no more WAL, as a part of a message.</summary>
-    public string Gap => _last switch
+    public string GapDescription => _lastRequest switch
     {
-        (_, null, _) => $"{NamesOf(_last.Number)[0]} in the archive is damaged",
+        (_, null, _) => $"{NamesOf(_lastRequest.Number)[0]} in the archive is damaged",
         (_, { } refusal, null) => $"no running copy has {refusal.Name}, and the archive does not give it ({refusal})",
         (_, { } refusal, _) =>
             $"this node has only a part of {refusal.Name}, and the archive does not give it ({refusal})",
     };
 
     /// <summary>Whether the WAL has ended in the segment that this node's copy writes or receives.</summary>
-    public bool EndsInPresentData => Path.GetDirectoryName(_last.LocalFile) == paths.Wal;
+    public bool EndsInPresentData => Path.GetDirectoryName(_lastRequest.LocalFile) == paths.Wal;
 
-    public static string FolderOf(ServerPaths paths) => Disks.KeptIn(paths.Wal, "restored-wal");
+    public static string FolderOf(ServerPaths paths) => Disks.AgentPathIn(paths.Wal, "restored-wal");
 
     /// <summary>Whether the file is a complete, intact segment with that name of the control file's database.</summary>
     public static bool IsSegmentOf(ControlFile control, string file, string name) =>
@@ -66,16 +66,16 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>The segments in which the next record of the search may lie, if they end by that position.</summary>
     public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
     {
-        ulong[] numbers = [search.End.Lsn / _size, _last.Number];
-        return numbers.Where(number => number < limit / _size).SelectMany(NamesOf);
+        ulong[] numbers = [search.End.Lsn / _segmentSize, _lastRequest.Number];
+        return numbers.Where(number => number < limit / _segmentSize).SelectMany(NamesOf);
     }
 
     /// <summary>Gives the search the records that it has not seen, until it has finished or the WAL ends.</summary>
     public void Feed(TargetSearch search, ArchiveReader archive)
     {
-        var seen = search.LastRecord;
-        using var reader = new WalReader(_folder, control, history, number => Provide(number, archive));
-        foreach (var record in reader.RecordsFrom(search.ResumesAt).Where(each => each.Start != seen))
+        var lastSeenLsn = search.LastRecordLsn;
+        using var reader = new WalReader(_folder, control, history, number => ProvideSegment(number, archive));
+        foreach (var record in reader.ReadRecords(search.ResumeLsn).Where(each => each.Start != lastSeenLsn))
         {
             search.Add(record);
             if (search.IsFinished) return;
@@ -89,12 +89,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <param name="newestTimeline">The highest timeline whose history file is known.</param>
     public void CheckArchiveEnds(ArchiveReader archive, int newestTimeline)
     {
-        if (_last.Refusal is not { } first) throw new IOException(Gap);
-        var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _size).Where(number => number > _last.Number);
+        if (_lastRequest.Refusal is not { } first) throw new IOException(GapDescription);
+        var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
+            .Where(number => number > _lastRequest.Number);
         List<ArchiveRefusal> refusals = [first];
-        var laterNumbers = LookAhead.Select(step => _last.Number + step).Union(forks);
+        var laterNumbers = LookAhead.Select(step => _lastRequest.Number + step).Union(forks);
         foreach (var name in laterNumbers.Select(each => NamesOf(each)[0]))
-            refusals.Add(archive.Fetch(name) ?? throw new IOException($"{Gap}, although it has the later {name}"));
+            refusals.Add(
+                archive.Fetch(name) ?? throw new IOException($"{GapDescription}, although it has the later {name}"));
         foreach (var name in NamesAtEndAbove(newestTimeline))
             refusals.Add(archive.Fetch(name)
                 ?? throw new IOException($"the archive has {name}, and lacks {name[..8]}.history"));
@@ -111,38 +113,39 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <returns>The <c>restore_command</c> for the server.</returns>
     public string CutOffAt(WalPosition end, ArchiveReader archive, string archiveCommand)
     {
-        var number = (end.Lsn - 1) / _size;
-        Provide(number, archive);
-        var last = ArchivedRange.NameOf(end with { Lsn = number * _size }, _size);
-        var provided = Array.Find(NamesOf(number), name => File.Exists(At(name))) ?? throw new IOException(Gap);
-        Disks.Rename(At(provided), At(last));
+        var number = (end.Lsn - 1) / _segmentSize;
+        ProvideSegment(number, archive);
+        var lastName = ArchivedRange.NameOf(end with { Lsn = number * _segmentSize }, _segmentSize);
+        var provided =
+            Array.Find(NamesOf(number), name => File.Exists(PathOf(name))) ?? throw new IOException(GapDescription);
+        Disks.Rename(PathOf(provided), PathOf(lastName));
         // Shortening the file and extending it again fills the rest of the segment with zeros.
-        using (var segment = File.OpenHandle(At(last), access: FileAccess.Write))
+        using (var segment = File.OpenHandle(PathOf(lastName), access: FileAccess.Write))
         {
-            RandomAccess.SetLength(segment, (long)(end.Lsn - number * _size));
-            RandomAccess.SetLength(segment, (long)_size);
+            RandomAccess.SetLength(segment, (long)(end.Lsn - number * _segmentSize));
+            RandomAccess.SetLength(segment, (long)_segmentSize);
         }
 
         // The command refuses history files and later segments, and prefers the restore's folder to the archive. Any
         // other failure exits above 125, which makes the server give up instead of trying an abandoned timeline.
-        var kept = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
-        return $"case %f in *.history) exit 1;; esac; [ ! %f \\> {last} ] || exit 1; "
-            + $"if [ -e {kept} ]; then cp {kept} %p; else ({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
+        var localFile = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
+        return $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; "
+            + $"if [ -e {localFile} ]; then cp {localFile} %p; else ({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
             + "|| exit 126";
     }
 
     /// <summary>The complete segments before that position which the archive lacks.</summary>
     public IEnumerable<string> UnarchivedBefore(WalPosition end) => _unarchived
-        .Where(name => string.CompareOrdinal(name[8..], WalFolder.SegmentOf(end.Lsn, _size)) < 0)
-        .Select(At).Where(File.Exists);
+        .Where(name => string.CompareOrdinal(name[8..], WalFolder.GetSegmentSuffix(end.Lsn, _segmentSize)) < 0)
+        .Select(PathOf).Where(File.Exists);
 
     /// <summary>The segments with which one of the next timelines would continue the WAL that was read.</summary>
     private IEnumerable<string> NamesAtEndAbove(int newestTimeline) =>
         from timeline in Enumerable.Range(newestTimeline + 1, TimelinesAhead)
-        from number in (ulong[])[_last.Number - 1, _last.Number, _last.Number + 1]
-        select ArchivedRange.NameOf(new WalPosition(timeline, number * _size), _size);
+        from number in (ulong[])[_lastRequest.Number - 1, _lastRequest.Number, _lastRequest.Number + 1]
+        select ArchivedRange.NameOf(new WalPosition(timeline, number * _segmentSize), _segmentSize);
 
-    private string At(string name) => Path.Combine(_folder, name);
+    private string PathOf(string name) => Path.Combine(_folder, name);
 
     /// <summary>
     /// Returns the file names of that segment on each timeline that has a part of it, newest timeline first. The newest
@@ -150,21 +153,21 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// </summary>
     private string[] NamesOf(ulong number)
     {
-        var start = number * _size;
+        var start = number * _segmentSize;
         var fromStart = history.Ends.SkipWhile(end => end.Lsn <= start).ToList();
-        var count = fromStart.FindIndex(end => end.Lsn >= start + _size) + 1;
+        var count = fromStart.FindIndex(end => end.Lsn >= start + _segmentSize) + 1;
         return [.. fromStart.Take(count).Reverse()
-            .Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _size))];
+            .Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _segmentSize))];
     }
 
     /// <summary>Puts the segment with that number into the restore's folder, from the archive or this node.</summary>
-    private void Provide(ulong number, ArchiveReader archive)
+    private void ProvideSegment(ulong number, ArchiveReader archive)
     {
-        if (_expendable is not null) File.Delete(At(_expendable));
+        if (_expendable is not null) File.Delete(PathOf(_expendable));
         _expendable = null;
         var names = NamesOf(number);
-        _last = (number, TryFetch(names[0], names[0], archive), null);
-        if (_last.Refusal is null)
+        _lastRequest = (number, TryFetch(names[0], names[0], archive), null);
+        if (_lastRequest.Refusal is null)
         {
             _lastArchived = names[0];
             _expendable = names[0];
@@ -179,19 +182,20 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
                 && (TryFetch(name, name, archive) is null || TryFetch($"{name}.partial", name, archive) is null))
                 return;
             if (local.FindSegment(name, control) is not { } file) continue;
-            Keep(file, name);
-            _last.LocalFile = file;
+            CopyLocalSegment(file, name);
+            _lastRequest.LocalFile = file;
             return;
         }
     }
 
     /// <summary>Fetches an archived file and stores it under the segment's name. Returns null on success.</summary>
-    private ArchiveRefusal? TryFetch(string asked, string name, ArchiveReader archive)
+    private ArchiveRefusal? TryFetch(string archivedName, string name, ArchiveReader archive)
     {
-        if (archive.Fetch(asked) is { } refusal) return refusal;
-        if (!IsSegmentOf(control, archive.Fetched, name))
-            return new ArchiveRefusal(asked, ArchiveRefusal.Unusable, "the file is damaged, or of another database");
-        Disks.Rename(archive.Fetched, At(name));
+        if (archive.Fetch(archivedName) is { } refusal) return refusal;
+        if (!IsSegmentOf(control, archive.FetchedFile, name))
+            return new ArchiveRefusal(
+                archivedName, ArchiveRefusal.Unusable, "the file is damaged, or of another database");
+        Disks.Rename(archive.FetchedFile, PathOf(name));
         return null;
     }
 
@@ -199,14 +203,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// Copies a local segment into the restore's folder. A link would not do, because a running server would recycle
     /// the file.
     /// </summary>
-    private void Keep(string file, string name)
+    private void CopyLocalSegment(string file, string name)
     {
         _unarchived.Add(name);
-        if (file == At(name)) return;
+        if (file == PathOf(name)) return;
         CheckRoom(_folder, control);
-        File.Delete(At(name));
+        File.Delete(PathOf(name));
         using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        using var copy = File.Create(At(name));
+        using var copy = File.Create(PathOf(name));
         source.CopyTo(copy);
         DurableFile.Write(copy, content: []);
     }

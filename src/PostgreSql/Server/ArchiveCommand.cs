@@ -31,7 +31,7 @@ internal static partial class ArchiveCommand
     /// </summary>
     /// <param name="data">The data directory in which it runs.</param>
     /// <param name="log">The file to which it prints.</param>
-    public static string[] InShell(string data, string command, string log) =>
+    public static string[] WrapInShell(string data, string command, string log) =>
     [
         "sh", "-c", """cd "$1" && PGBACKREST_ARCHIVE_ASYNC=n exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", data, command,
         log,
@@ -42,24 +42,24 @@ internal static partial class ArchiveCommand
         ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
     {
         var expanded = Expand(command, name, file, paths.Data);
-        return Run(paths, InShell(paths.Data, expanded, paths.Log), cancellation) == 0;
+        return Run(paths, WrapInShell(paths.Data, expanded, paths.Log), cancellation) == 0;
     }
 
     /// <summary>
     /// Expands <c>%p</c>, <c>%f</c> and <c>%%</c> in a command. The path is relative to the data directory, so it
     /// consists only of names that the agent chose and needs no quotes.
     /// </summary>
-    public static string Expand(string command, string name, string file, string data) => Placeholder().Replace(
+    public static string Expand(string command, string name, string file, string data) => PlaceholderPattern().Replace(
         command, each => each.Value switch { "%p" => Path.GetRelativePath(data, file), "%f" => name, _ => "%" });
 
     /// <returns>The exit code, which is above 125 if the command was killed for taking too long.</returns>
     public static int Run(ServerPaths paths, string[] command, CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(Timeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        deadline.CancelAfter(Timeout);
         try
         {
-            new ServerPrograms(paths, limit.Token).Run(command);
+            new ServerPrograms(paths, deadline.Token).Run(command);
             return 0;
         }
         catch (IOException fault)
@@ -70,5 +70,5 @@ internal static partial class ArchiveCommand
     }
 
     [GeneratedRegex("%[pf%]")]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderPattern();
 }

@@ -36,7 +36,7 @@ internal sealed record ArchivePass(
         foreach (var file in _queue.Files.TakeWhile(_ => failed.Count < MaxFailures))
         {
             cancellation.ThrowIfCancellationRequested();
-            if (!IsDealtWith(file) && !TryArchive(file, cancellation)) failed.Add(file);
+            if (!TryHandleWithoutArchiving(file) && !TryArchive(file, cancellation)) failed.Add(file);
         }
 
         _queue.RemoveIfEmpty();
@@ -47,7 +47,7 @@ internal sealed record ArchivePass(
     /// Deletes the file, sets it aside or leaves it for later, if this node is not to archive it now. Returns false if
     /// the file must be archived.
     /// </summary>
-    private bool IsDealtWith(string file)
+    private bool TryHandleWithoutArchiving(string file)
     {
         var name = Path.GetFileName(file);
         if (ArchiveQueue.IsForeign(file, System))
@@ -58,7 +58,7 @@ internal sealed record ArchivePass(
 
         if (!ArchivedRange.BelongsToHistory(History, SegmentSize, name))
         {
-            if (!WalFolder.IsSegment(name) || IsLeftByRestore(name)) return false;
+            if (!WalFolder.IsSegment(name) || IsAbandonedByRestore(name)) return false;
             // A restore that found such a segment before that of the next timeline would replay past the fork.
             _queue.SetAside(file, "it has WAL that the primary has abandoned");
             return true;
@@ -68,7 +68,7 @@ internal sealed record ArchivePass(
         if (isRefused && _queue.IsInherited(file) && Archive is null)
         {
             _queue.SetAside(
-                file, "the archive takes other files and refuses this one, as if it had it", _queue.Refused);
+                file, "the archive takes other files and refuses this one, as if it had it", _queue.RefusedFolder);
             return true;
         }
 
@@ -85,12 +85,13 @@ internal sealed record ArchivePass(
     /// Whether the segment is on a branch that a restore has left: past a fork that a restore made, or on a timeline
     /// that began after such a fork. That WAL has acknowledged commits, to which another restore may return.
     /// </summary>
-    private bool IsLeftByRestore(string segment)
+    private bool IsAbandonedByRestore(string segment)
     {
-        var timeline = (int)WalText.Hex(segment[..8]);
+        var timeline = (int)WalText.ParseHex(segment[..8]);
         var ancestor = History.Ends.LastOrDefault(end => end.Timeline <= timeline).Timeline;
-        var text = ServerFiles.Peek(Path.Combine(Paths.Wal, WalFolder.HistoryName(History.Ends[^1].Timeline)));
-        return WalText.RestoresIn(text).Any(restore => restore.Timeline == ancestor);
+        var text =
+            ServerFiles.ReadIfAccessible(Path.Combine(Paths.Wal, WalFolder.HistoryName(History.Ends[^1].Timeline)));
+        return WalText.ParseRestores(text).Any(restore => restore.Timeline == ancestor);
     }
 
     /// <summary>Archives the file. Without a command, a primary hands it to its server's own archiver.</summary>

@@ -14,63 +14,63 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// Guards the queue's folders, so that an archive pass that is ending does not remove a folder that a server start
     /// is filling.
     /// </summary>
-    private static readonly Lock Folders = new();
+    private static readonly Lock FolderLock = new();
 
     /// <summary>The folder for files that this node's server has left as <c>.ready</c>.</summary>
-    public string Own => Disks.KeptIn(paths.Wal, "unarchived");
+    public string OwnFolder => Disks.AgentPathIn(paths.Wal, "unarchived");
 
     /// <summary>The folder for files that an earlier primary may not have archived.</summary>
-    public string Inherited => Disks.KeptIn(paths.Wal, "inherited");
+    public string InheritedFolder => Disks.AgentPathIn(paths.Wal, "inherited");
 
     /// <summary>The folder for files that no restore along the primary's history needs.</summary>
-    public string Abandoned => Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+    public string AbandonedFolder => Disks.OnSameMountAs(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
 
     /// <summary>The folder for files that the archive has refused, and is only presumed to have.</summary>
-    public string Refused => Disks.Near(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
+    public string RefusedFolder => Disks.OnSameMountAs(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
 
     /// <summary>The queued files, in WAL order.</summary>
     public string[] Files =>
-        [.. FilesIn(Own).Concat(FilesIn(Inherited)).OrderBy(Path.GetFileName, StringComparer.Ordinal)];
+        [.. FilesIn(OwnFolder).Concat(FilesIn(InheritedFolder)).OrderBy(Path.GetFileName, StringComparer.Ordinal)];
 
     /// <summary>
     /// Whether the queue is empty. While it is not, the server must not recycle segments, because that would overwrite
     /// the linked files here too.
     /// </summary>
-    public bool IsEmpty => !Directory.Exists(Own) && !Directory.Exists(Inherited);
+    public bool IsEmpty => !Directory.Exists(OwnFolder) && !Directory.Exists(InheritedFolder);
 
     /// <summary>The names of the WAL files that wait for the server's own archiver.</summary>
-    public string[] Ready =>
+    public string[] ReadyNames =>
     [
-        .. from status in ServerFiles.EntriesOf(Statuses)
+        .. from status in ServerFiles.ListEntries(StatusFolder)
            where Path.GetExtension(status) == ".ready"
            select Path.GetFileNameWithoutExtension(status),
     ];
 
-    private string Statuses => Path.Combine(paths.Wal, "archive_status");
+    private string StatusFolder => Path.Combine(paths.Wal, "archive_status");
 
     /// <summary>Whether the address in a segment's first page matches the segment's name.</summary>
-    /// <param name="meant">The intended name, if the file does not have it yet.</param>
-    public static bool IsIntact(string file, string? meant = null)
+    /// <param name="intendedName">The intended name, if the file does not have it yet.</param>
+    public static bool IsIntact(string file, string? intendedName = null)
     {
-        const int addressAt = 8;
+        const int addressOffset = 8;
         const int segmentNameLength = 24;
-        var name = meant ?? Path.GetFileName(file);
+        var name = intendedName ?? Path.GetFileName(file);
         // Other files, such as history files, have no address to check.
         if (name.Length != segmentNameLength) return true;
-        return FieldOf(file, addressAt) is { } address
-            && name[8..] == WalFolder.SegmentOf(address, (ulong)new FileInfo(file).Length);
+        return ReadHeaderField(file, addressOffset) is { } address
+            && name[8..] == WalFolder.GetSegmentSuffix(address, (ulong)new FileInfo(file).Length);
     }
 
     /// <summary>Whether a segment is of another database, such as one that an operator has moved away.</summary>
-    public static bool IsForeign(string file, ulong system, string? meant = null)
+    public static bool IsForeign(string file, ulong system, string? intendedName = null)
     {
-        const int systemAt = 24;
-        if (!WalFolder.IsSegment(meant ?? Path.GetFileName(file))) return false;
-        return FieldOf(file, systemAt) is { } segmentSystem && segmentSystem != system;
+        const int systemOffset = 24;
+        if (!WalFolder.IsSegment(intendedName ?? Path.GetFileName(file))) return false;
+        return ReadHeaderField(file, systemOffset) is { } segmentSystem && segmentSystem != system;
     }
 
     /// <summary>Moves the files that wait for a stopped server's archiver into this queue.</summary>
-    public void EnqueueReady() => Enqueue(Ready, Own);
+    public void EnqueueReady() => Enqueue(ReadyNames, OwnFolder);
 
     /// <summary>
     /// Queues the files that wait for the archiver, before a start as a standby. With <c>archive_mode = always</c> the
@@ -78,16 +78,18 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// </summary>
     public void EnqueueReadyBeforeStart(string config)
     {
-        if (Ready is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on") EnqueueReady();
+        if (ReadyNames is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on")
+            EnqueueReady();
     }
 
     /// <summary>Queues WAL files that an earlier primary may not have archived, unless they already wait.</summary>
     public void Inherit(IEnumerable<string> names) =>
-        Enqueue([.. names.Except(Ready).Where(each => !File.Exists(Path.Combine(Own, each)))], Inherited);
+        Enqueue(
+            [.. names.Except(ReadyNames).Where(each => !File.Exists(Path.Combine(OwnFolder, each)))], InheritedFolder);
 
-    public bool IsInherited(string file) => Path.GetDirectoryName(file) == Inherited;
+    public bool IsInherited(string file) => Path.GetDirectoryName(file) == InheritedFolder;
 
-    public bool IsDone(string name) => File.Exists(StatusOf(name, "done"));
+    public bool IsDone(string name) => File.Exists(StatusFileOf(name, "done"));
 
     /// <summary>
     /// Marks the files as archived, so that the server does not archive them too. A second attempt could block its
@@ -98,17 +100,18 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         if (names is []) return;
         foreach (var name in names)
         {
-            if (File.Exists(StatusOf(name, "ready"))) Disks.Rename(StatusOf(name, "ready"), StatusOf(name, "done"));
-            else File.WriteAllText(StatusOf(name, "done"), "");
+            if (File.Exists(StatusFileOf(name, "ready")))
+                Disks.Rename(StatusFileOf(name, "ready"), StatusFileOf(name, "done"));
+            else File.WriteAllText(StatusFileOf(name, "done"), "");
         }
 
-        Disks.Sync(Statuses);
+        Disks.Sync(StatusFolder);
     }
 
     /// <summary>
     /// Turns hard links into copies, because <c>pg_rewind</c> overwrites the WAL files of those names in place.
     /// </summary>
-    public void Unshare(IReadOnlyCollection<string> names)
+    public void BreakHardLinks(IReadOnlyCollection<string> names)
     {
         foreach (var file in Files)
         {
@@ -124,7 +127,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     {
         var name = Path.GetFileName(file);
         var inWal = Path.Combine(paths.Wal, name);
-        File.Delete(StatusOf(name, "done"));
+        File.Delete(StatusFileOf(name, "done"));
         if (!File.Exists(inWal)) Disks.Link(file, inWal);
         Disks.Sync(paths.Wal);
         MarkReady(name);
@@ -133,18 +136,18 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     public void MarkReady(string name)
     {
-        File.WriteAllText(StatusOf(name, "ready"), "");
-        Disks.Sync(Statuses);
+        File.WriteAllText(StatusFileOf(name, "ready"), "");
+        Disks.Sync(StatusFolder);
     }
 
     /// <summary>Queues a segment that a restore has found outside the archive.</summary>
     public void Add(string file)
     {
-        using var held = Folders.EnterScope();
-        DurableFile.CreateDirectory(Own);
-        var queued = Path.Combine(Own, Path.GetFileName(file));
+        using var held = FolderLock.EnterScope();
+        DurableFile.CreateDirectory(OwnFolder);
+        var queued = Path.Combine(OwnFolder, Path.GetFileName(file));
         if (!File.Exists(queued)) Disks.Link(file, queued);
-        Disks.Sync(Own);
+        Disks.Sync(OwnFolder);
     }
 
     /// <summary>
@@ -158,44 +161,44 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     }
 
     /// <summary>Moves a file out of the queue without archiving it, and logs the reason.</summary>
-    /// <param name="folder">The destination; null for <see cref="Abandoned"/>.</param>
-    public void SetAside(string file, string why, string? folder = null)
+    /// <param name="folder">The destination; null for <see cref="AbandonedFolder"/>.</param>
+    public void SetAside(string file, string reason, string? folder = null)
     {
         var name = Path.GetFileName(file);
-        folder ??= Abandoned;
+        folder ??= AbandonedFolder;
         DurableFile.CreateDirectory(folder);
-        Unshare([name]);
+        BreakHardLinks([name]);
         Disks.Rename(file, Path.Combine(folder, name));
         Disks.Sync(folder);
-        ServerLog.Write($"{name} is in {folder}: {why}");
+        ServerLog.Write($"{name} is in {folder}: {reason}");
     }
 
     public void RemoveIfEmpty()
     {
-        using var held = Folders.EnterScope();
-        foreach (var folder in (string[])[Own, Inherited])
+        using var held = FolderLock.EnterScope();
+        foreach (var folder in (string[])[OwnFolder, InheritedFolder])
             if (Directory.Exists(folder) && !FilesIn(folder).Any())
                 ServerFiles.Remove(folder);
-        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
+        Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.AgentFolderName));
     }
 
     /// <summary>Reads the 64-bit header field at that offset; null if the file is too short.</summary>
-    private static ulong? FieldOf(string file, int at)
+    private static ulong? ReadHeaderField(string file, int offset)
     {
         using var segment = File.OpenHandle(file, share: FileShare.ReadWrite);
         Span<byte> field = stackalloc byte[sizeof(ulong)];
-        return RandomAccess.Read(segment, field, at) == field.Length ? MemoryMarshal.Read<ulong>(field) : null;
+        return RandomAccess.Read(segment, field, offset) == field.Length ? MemoryMarshal.Read<ulong>(field) : null;
     }
 
     /// <summary>Lists the WAL files in a folder. Their names begin with a hexadecimal digit.</summary>
-    private static IEnumerable<string> FilesIn(string folder) => ServerFiles.EntriesOf(folder)
+    private static IEnumerable<string> FilesIn(string folder) => ServerFiles.ListEntries(folder)
         .Where(each => char.IsAsciiHexDigitUpper(Path.GetFileName(each)[0]));
 
     private void Enqueue(string[] names, string folder)
     {
         names = Array.FindAll(names, each => File.Exists(Path.Combine(paths.Wal, each)));
         if (names is []) return;
-        using var held = Folders.EnterScope();
+        using var held = FolderLock.EnterScope();
         DurableFile.CreateDirectory(folder);
         foreach (var name in names.Where(each => !File.Exists(Path.Combine(folder, each))))
             Disks.Link(Path.Combine(paths.Wal, name), Path.Combine(folder, name));
@@ -203,5 +206,5 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         MarkDone(names);
     }
 
-    private string StatusOf(string name, string status) => Path.Combine(Statuses, $"{name}.{status}");
+    private string StatusFileOf(string name, string status) => Path.Combine(StatusFolder, $"{name}.{status}");
 }

@@ -14,7 +14,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(30);
 
-    private readonly string _markers = paths.InHome("set-aside/wal-dropped");
+    private readonly string _markerFolder = paths.InHome("set-aside/wal-dropped");
     private readonly Stopwatch _sinceFetch = new();
     private readonly SortedSet<string> _suspects = new(StringComparer.Ordinal);
     private (string FailureCount, string LastArchived)? _previous;
@@ -23,7 +23,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
 
     public string? Fault => Array.Find(_missingMarkers, File.Exists) is { } marker
         ? $"the archive lacks {Path.GetFileName(marker)} and perhaps more, although its command has reported success: "
-            + $"fix the archive, take a new backup, and delete {_markers}"
+            + $"fix the archive, take a new backup, and delete {_markerFolder}"
         : null;
 
     /// <summary>
@@ -46,12 +46,12 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
         }
 
         _previous = (failureCount, lastArchived);
-        foreach (var name in _suspects.Except(queue.Ready).ToList())
+        foreach (var name in _suspects.Except(queue.ReadyNames).ToList())
         {
             _suspects.Remove(name);
-            if (ServerFiles.EntriesOf(_markers).Length >= MaxMarkers) continue;
-            Directory.CreateDirectory(_markers);
-            ServerFiles.WriteIfChanged(Path.Combine(_markers, name), text: "");
+            if (ServerFiles.ListEntries(_markerFolder).Length >= MaxMarkers) continue;
+            Directory.CreateDirectory(_markerFolder);
+            ServerFiles.WriteIfChanged(Path.Combine(_markerFolder, name), text: "");
             _sinceFetch.Reset();
         }
     }
@@ -74,7 +74,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
         if (_fetch is { IsCompletedSuccessfully: true }) _missingMarkers = _fetch.Result;
         _fetch = null;
         var isPausing = _sinceFetch.IsRunning && _sinceFetch.Elapsed < RetryPause;
-        if (isPausing || ServerFiles.EntriesOf(_markers) is not [_, ..] markers) return;
+        if (isPausing || ServerFiles.ListEntries(_markerFolder) is not [_, ..] markers) return;
         _sinceFetch.Restart();
         _fetch = Background.Run(() => markers.Order(StringComparer.Ordinal)
             .Where(each => !TryConfirm(each, reader, cancellation)).ToArray());
@@ -82,8 +82,8 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
 
     private static string SegmentBefore(string name, ulong segmentSize)
     {
-        var start = (WalText.Hex(name[8..16]) << 32) + WalText.Hex(name[16..]) * segmentSize;
-        return name[..8] + WalFolder.SegmentOf(start - Math.Min(start, segmentSize), segmentSize);
+        var start = (WalText.ParseHex(name[8..16]) << 32) + WalText.ParseHex(name[16..]) * segmentSize;
+        return name[..8] + WalFolder.GetSegmentSuffix(start - Math.Min(start, segmentSize), segmentSize);
     }
 
     /// <summary>Deletes the marker if the archive gives its segment.</summary>

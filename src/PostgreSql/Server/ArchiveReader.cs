@@ -11,7 +11,7 @@ internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 
     public override string ToString() => ExitCode == Unusable
         ? Output
-        : $"exit code {ExitCode}{(Output == "" ? "" : $": {MessageText.Fit(Output, bytes: 250)}")}";
+        : $"exit code {ExitCode}{(Output == "" ? "" : $": {MessageText.Fit(Output, maxBytes: 250)}")}";
 }
 
 /// <summary>
@@ -28,24 +28,24 @@ internal sealed partial class ArchiveReader(
     private const int MaxSkippedTimelines = 40;
 
     /// <summary>PostgreSQL treats a higher exit code as a failure of the command itself.</summary>
-    private const int LastDefaultExitCode = 125;
+    private const int MaxOrdinaryExitCode = 125;
 
     private const int PgBackRestNotFound = 1;
 
     /// <summary>The path of the file that the last successful <see cref="Fetch"/> delivered.</summary>
-    public string Fetched => Path.Combine(folder, "fetched");
+    public string FetchedFile => Path.Combine(folder, "fetched");
 
-    /// <summary>Fetches a file from the archive to <see cref="Fetched"/>.</summary>
+    /// <summary>Fetches a file from the archive to <see cref="FetchedFile"/>.</summary>
     /// <returns>Null if the archive has delivered the file; otherwise its refusal.</returns>
     public ArchiveRefusal? Fetch(string name)
     {
         if (options is { Stanza: "", RestoreCommand: "" })
             return new ArchiveRefusal(name, ExitCode: 1, "no archive is configured");
         var output = Path.Combine(Directory.CreateDirectory(folder).FullName, "output");
-        File.Delete(Fetched);
+        File.Delete(FetchedFile);
         File.Delete(output);
         var code = ArchiveCommand.Run(paths, CommandFor(name, output), cancellation);
-        return code == 0 && new FileInfo(Fetched) is { Exists: true, Length: > 0 }
+        return code == 0 && new FileInfo(FetchedFile) is { Exists: true, Length: > 0 }
             ? null
             : new ArchiveRefusal(name, code, ServerFiles.Read(output).Trim().ReplaceLineEndings(" "));
     }
@@ -68,7 +68,7 @@ internal sealed partial class ArchiveReader(
             }
 
             newest = next;
-            texts[next] = File.ReadAllText(Fetched);
+            texts[next] = File.ReadAllText(FetchedFile);
         }
 
         CheckAreAbsent(refusals);
@@ -86,15 +86,15 @@ internal sealed partial class ArchiveReader(
     }
 
     /// <summary>Returns the command's output without digits, which removes file names, times and process ids.</summary>
-    private static string NormalizedOutputOf(ArchiveRefusal refusal) => Digits().Replace(refusal.Output, "");
+    private static string NormalizedOutputOf(ArchiveRefusal refusal) => HexDigitPattern().Replace(refusal.Output, "");
 
     private string[] CommandFor(string name, string output) => options.Stanza == ""
-        ? ArchiveCommand.InShell(
-            paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, Fetched, paths.Data), output)
-        : ArchiveCommand.InShell(
+        ? ArchiveCommand.WrapInShell(
+            paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), output)
+        : ArchiveCommand.WrapInShell(
             data,
             $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(data)} --log-level-console=warn "
-                + $"archive-get {name} {ArchiveTool.Quote(Fetched)}",
+                + $"archive-get {name} {ArchiveTool.Quote(FetchedFile)}",
             output);
 
     /// <summary>
@@ -102,9 +102,9 @@ internal sealed partial class ArchiveReader(
     /// only prints a warning, and answers for the others.
     /// </summary>
     private bool IsError(ArchiveRefusal refusal) => options.Stanza == ""
-        ? refusal.ExitCode > LastDefaultExitCode
+        ? refusal.ExitCode > MaxOrdinaryExitCode
         : refusal.ExitCode != PgBackRestNotFound
-            || (WalFolder.IsSegment(refusal.Name) && RepositoryError().IsMatch(refusal.Output));
+            || (WalFolder.IsSegment(refusal.Name) && RepositoryErrorPattern().IsMatch(refusal.Output));
 
     /// <summary>
     /// Returns a refusal that differs from the majority, even on a retry, or null. If the command never prints the same
@@ -112,17 +112,17 @@ internal sealed partial class ArchiveReader(
     /// </summary>
     private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
     {
-        var defaultValue = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
-        if (defaultValue is null) return null;
-        return refusals.Find(each => answerOf(each) != defaultValue && DiffersOnRetry(each));
+        var majority = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
+        if (majority is null) return null;
+        return refusals.Find(each => answerOf(each) != majority && DiffersOnRetry(each));
 
         bool DiffersOnRetry(ArchiveRefusal refusal) =>
-            Fetch(refusal.Name) is not { } again || answerOf(again) != defaultValue;
+            Fetch(refusal.Name) is not { } again || answerOf(again) != majority;
     }
 
     [GeneratedRegex(@"repo\d+: \[\w+Error\]")]
-    private static partial Regex RepositoryError();
+    private static partial Regex RepositoryErrorPattern();
 
     [GeneratedRegex("[0-9A-F]")]
-    private static partial Regex Digits();
+    private static partial Regex HexDigitPattern();
 }

@@ -11,14 +11,16 @@ internal sealed partial class ArchiveTool(ServerPaths paths, ServerOptions optio
     /// The prefix of a pgBackRest command for the server. It includes the data path, so that pgBackRest's configuration
     /// need not change in an upgrade.
     /// </summary>
-    public string PgBackRest =>
+    public string PgBackRestPrefix =>
         $"pgbackrest --stanza={options.Stanza} --pg1-path={Quote(paths.Data).Replace("%", "%%")}";
 
     /// <summary>The command in the form of PostgreSQL's <c>restore_command</c>; empty if there is no archive.</summary>
-    public string RestoreCommand => options.Stanza == "" ? options.RestoreCommand : $"{PgBackRest} archive-get %f %p";
+    public string RestoreCommand =>
+        options.Stanza == "" ? options.RestoreCommand : $"{PgBackRestPrefix} archive-get %f %p";
 
     /// <summary>Quotes the text as one shell word.</summary>
-    public static string Quote(string word) => Plain().IsMatch(word) ? word : $"'{word.Replace("'", @"'\''")}'";
+    public static string Quote(string word) =>
+        ShellSafePattern().IsMatch(word) ? word : $"'{word.Replace("'", @"'\''")}'";
 
     /// <param name="file">The destination; null for a temporary file in the WAL folder.</param>
     /// <returns>The path of the fetched file; null if the archive does not deliver it.</returns>
@@ -41,5 +43,5 @@ internal sealed partial class ArchiveTool(ServerPaths paths, ServerOptions optio
     }
 
     [GeneratedRegex(@"^[\w/.:+-]+\z")]
-    private static partial Regex Plain();
+    private static partial Regex ShellSafePattern();
 }

@@ -32,7 +32,7 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
 
     /// <summary>Returns the name of the segment file that contains the position.</summary>
     public static string NameOf(WalPosition position, ulong segmentSize) =>
-        $"{position.Timeline:X8}{WalFolder.SegmentOf(position.Lsn, segmentSize)}";
+        $"{position.Timeline:X8}{WalFolder.GetSegmentSuffix(position.Lsn, segmentSize)}";
 
     /// <summary>
     /// Whether a restore along that history reads the file. A range makes no statement about any other file.
@@ -56,7 +56,7 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
     {
         if (!WalFolder.IsSegment(To)) return 0;
         // A segment's name has three fields: the timeline, the high half of the LSN, and the segment number below that.
-        return (WalText.Hex(To[8..16]) << 32) + WalText.Hex(To[16..]) * segmentSize;
+        return (WalText.ParseHex(To[8..16]) << 32) + WalText.ParseHex(To[16..]) * segmentSize;
     }
 
     public override string ToString() => string.Join(' ', [From, To, .. Refused.TakeLast(16)]);

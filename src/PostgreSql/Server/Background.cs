@@ -5,18 +5,18 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal static class Background
 {
-    /// <param name="ended">Called once the task is complete.</param>
-    public static Task<T> Run<T>(Func<T> work, Action? ended = null) =>
-        Start(new Task<T>(work, TaskCreationOptions.LongRunning), ended);
+    /// <param name="onCompleted">Called once the task is complete.</param>
+    public static Task<T> Run<T>(Func<T> work, Action? onCompleted = null) =>
+        Start(new Task<T>(work, TaskCreationOptions.LongRunning), onCompleted);
 
     /// <inheritdoc cref="Run{T}"/>
-    public static Task Run(Action work, Action? ended = null) =>
-        Start(new Task(work, TaskCreationOptions.LongRunning), ended);
+    public static Task Run(Action work, Action? onCompleted = null) =>
+        Start(new Task(work, TaskCreationOptions.LongRunning), onCompleted);
 
-    private static T Start<T>(T task, Action? ended) where T : Task
+    private static T Start<T>(T task, Action? onCompleted) where T : Task
     {
         task.Start(TaskScheduler.Default);
-        if (ended is not null) task.ConfigureAwait(false).GetAwaiter().OnCompleted(ended);
+        if (onCompleted is not null) task.ConfigureAwait(false).GetAwaiter().OnCompleted(onCompleted);
         return task;
     }
 }

@@ -22,29 +22,30 @@ internal static partial class ConfigurationText
     /// </summary>
     public static List<Assignment> Read(string file)
     {
-        List<Assignment> all = [];
-        AddTo(all, file, depth: 0);
-        return all;
+        List<Assignment> assignments = [];
+        AddTo(assignments, file, depth: 0);
+        return assignments;
     }
 
     /// <summary>Returns the effective (last) value of a setting; null if no line sets it.</summary>
-    public static string? ValueOf(this List<Assignment> all, string name) =>
-        all.FindLast(each => each.Sets(name)).Value;
+    public static string? ValueOf(this List<Assignment> assignments, string name) =>
+        assignments.FindLast(each => each.Sets(name)).Value;
 
     public static IEnumerable<Assignment> Parse(string text) =>
-        Line().Matches(text).Select(line => new Assignment(
+        AssignmentPattern().Matches(text).Select(line => new Assignment(
             line.Groups["name"].Value,
             line.Groups["word"].Success ? line.Groups["word"].Value : Unescape(line.Groups["quoted"].Value)));
 
-    private static void AddTo(List<Assignment> all, string file, int depth)
+    private static void AddTo(List<Assignment> assignments, string file, int depth)
     {
         if (depth > MaxDepth) return;
-        foreach (var line in Parse(ServerFiles.Peek(file)))
+        foreach (var line in Parse(ServerFiles.ReadIfAccessible(file)))
         {
-            var named = Path.Combine(Path.GetDirectoryName(file) ?? "/", line.Value);
-            if (line.Sets("include") || line.Sets("include_if_exists")) AddTo(all, named, depth + 1);
-            else if (line.Sets("include_dir")) Array.ForEach(FilesIn(named), each => AddTo(all, each, depth + 1));
-            else all.Add(line);
+            var includedPath = Path.Combine(Path.GetDirectoryName(file) ?? "/", line.Value);
+            if (line.Sets("include") || line.Sets("include_if_exists")) AddTo(assignments, includedPath, depth + 1);
+            else if (line.Sets("include_dir"))
+                Array.ForEach(FilesIn(includedPath), each => AddTo(assignments, each, depth + 1));
+            else assignments.Add(line);
         }
     }
 
@@ -53,7 +54,7 @@ internal static partial class ConfigurationText
         ? [.. Directory.GetFiles(folder, "*.conf", new EnumerationOptions()).Order(StringComparer.Ordinal)]
         : [];
 
-    private static string Unescape(string quoted) => Escape().Replace(quoted, escape => escape.Value[1..] switch
+    private static string Unescape(string quoted) => EscapePattern().Replace(quoted, escape => escape.Value[1..] switch
     {
         "b" => "\b",
         "f" => "\f",
@@ -68,9 +69,9 @@ internal static partial class ConfigurationText
     [GeneratedRegex(
         @"^[ \t]*(?<name>[\w.$]+)[ \t]*[ \t=][ \t]*('(?<quoted>([^'\\\n]|\\.|'')*)'|(?<word>[^\s#'=]+))",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
-    private static partial Regex Line();
+    private static partial Regex AssignmentPattern();
 
     /// <summary>Matches a doubled quote, or a backslash followed by octal digits or any character.</summary>
     [GeneratedRegex(@"''|\\([0-7]{1,3}|.)")]
-    private static partial Regex Escape();
+    private static partial Regex EscapePattern();
 }

@@ -15,19 +15,19 @@ internal sealed class ControlFile(Dictionary<string, string> fields)
 
     /// <summary>Where the record of the last checkpoint begins. The server removes no WAL from there on.</summary>
     public WalPosition Checkpoint =>
-        new((int)NumberOf("Latest checkpoint's TimeLineID"), WalText.LsnOf(TextOf("Latest checkpoint location")));
+        new((int)NumberOf("Latest checkpoint's TimeLineID"), WalText.ParseLsn(TextOf("Latest checkpoint location")));
 
     /// <summary>Where a recovery from the last checkpoint begins.</summary>
-    public WalPosition Redo => Checkpoint with { Lsn = WalText.LsnOf(TextOf("Latest checkpoint's REDO location")) };
+    public WalPosition Redo => Checkpoint with { Lsn = WalText.ParseLsn(TextOf("Latest checkpoint's REDO location")) };
 
     /// <summary>
     /// The LSN from which a standby's data is consistent. Its data files may have changes up to here, so it needs its
     /// WAL that far.
     /// </summary>
-    public ulong ConsistentFrom => WalText.LsnOf(TextOf("Minimum recovery ending location"));
+    public ulong ConsistentFrom => WalText.ParseLsn(TextOf("Minimum recovery ending location"));
 
     /// <summary>Whether the server has begun to replay a backup, and has not reached its end.</summary>
-    public bool IsInBackup => WalText.LsnOf(TextOf("Backup start location")) != 0;
+    public bool IsInBackup => WalText.ParseLsn(TextOf("Backup start location")) != 0;
 
     /// <summary>
     /// Reads the control file with <c>pg_controldata</c>. A read that overlaps a write by the server can be torn, which
@@ -49,9 +49,9 @@ internal sealed class ControlFile(Dictionary<string, string> fields)
     }
 
     public ulong NumberOf(string label) =>
-        ulong.TryParse(TextOf(label), out var number) ? number : throw Lacks(label);
+        ulong.TryParse(TextOf(label), out var number) ? number : throw MissingFieldError(label);
 
-    private string TextOf(string label) => fields.GetValueOrDefault(label) ?? throw Lacks(label);
+    private string TextOf(string label) => fields.GetValueOrDefault(label) ?? throw MissingFieldError(label);
 
-    private static IOException Lacks(string label) => new($"pg_controldata shows no '{label}'");
+    private static IOException MissingFieldError(string label) => new($"pg_controldata shows no '{label}'");
 }

@@ -15,9 +15,9 @@ internal sealed class CopyContext(string[] variables)
 {
     public string[] Variables => variables;
 
-    public string Resource => Find("OCF_RESOURCE_INSTANCE") ?? "";
+    public string Resource => GetVariable("OCF_RESOURCE_INSTANCE") ?? "";
 
-    public string? NodeSocket => Find("OCF_SOCKET");
+    public string? NodeSocket => GetVariable("OCF_SOCKET");
 
     public ServerOptions Options => field ??= new(each => Parameter(each.Name) ?? each.Default ?? "");
 
@@ -26,10 +26,10 @@ internal sealed class CopyContext(string[] variables)
     /// <summary>The nodes that may hold a copy. <c>OCF_NODES</c> lists each as its id, name and addresses.</summary>
     public CopyNode[] Nodes => field ??=
     [
-        .. from node in (Find("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        .. from node in (GetVariable("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
            let parts = node.Split(',')
            where Settings.Admits(parts[1])
-           select new CopyNode(new NodeId((byte)(ServerOptions.NumberOf(parts[0]) ?? 0)), parts[1], parts[2..]),
+           select new CopyNode(new NodeId((byte)(ServerOptions.ParseNumber(parts[0]) ?? 0)), parts[1], parts[2..]),
     ];
 
     /// <summary>The local node; null if it is not among <see cref="Nodes"/>.</summary>
@@ -38,12 +38,12 @@ internal sealed class CopyContext(string[] variables)
     public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
 
     public TimeSpan ActionTimeout =>
-        TimeSpan.FromMilliseconds(ServerOptions.NumberOf(Parameter("CRM_meta_timeout") ?? "") ?? 60_000);
+        TimeSpan.FromMilliseconds(ServerOptions.ParseNumber(Parameter("CRM_meta_timeout") ?? "") ?? 60_000);
 
     /// <summary>The part of the action's time that a clean stop of the server may take.</summary>
-    public TimeSpan CleanStop => ActionTimeout / 2;
+    public TimeSpan CleanStopTimeout => ActionTimeout / 2;
 
-    public static CopyContext OfProcess() => new(
+    public static CopyContext FromEnvironment() => new(
     [
         .. from string name in Environment.GetEnvironmentVariables().Keys
            where name.StartsWith("OCF_", StringComparison.Ordinal)
@@ -52,16 +52,16 @@ internal sealed class CopyContext(string[] variables)
 
     /// <summary>Returns this context with the parameters of another major version.</summary>
     /// <remarks>The place's parameters come first, because the first variable of a name wins.</remarks>
-    public CopyContext At(ServerPlace place) =>
-        new([.. place.Parameters.Select(it => $"OCF_RESKEY_{it}"), .. variables]);
+    public CopyContext WithPlace(ServerPlace place) =>
+        new([.. place.Parameters.Select(parameter => $"OCF_RESKEY_{parameter}"), .. variables]);
 
-    public string? Parameter(string name) => Find($"OCF_RESKEY_{name}");
+    public string? Parameter(string name) => GetVariable($"OCF_RESKEY_{name}");
 
-    public NodeSet NodesWhere(Func<string, bool> isMeant) =>
-        Nodes.Where(each => isMeant(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
+    public NodeSet NodesWhere(Func<string, bool> matchesName) =>
+        Nodes.Where(each => matchesName(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
 
     /// <summary>Returns the value of a variable; null if it is unset or empty.</summary>
-    private string? Find(string name)
+    private string? GetVariable(string name)
     {
         var variable = Array.Find(variables, each => each.StartsWith(name + "=", StringComparison.Ordinal));
         var value = variable?[(name.Length + 1)..];

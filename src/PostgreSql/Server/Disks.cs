@@ -14,25 +14,27 @@ internal static partial class Disks
     /// The name of the subfolder in which the agent keeps its own files inside the data directory, the WAL folder or a
     /// tablespace.
     /// </summary>
-    public const string KeptName = "ocf.kept";
+    public const string AgentFolderName = "ocf.kept";
 
     /// <summary>
     /// A name prefix that <c>pg_basebackup</c> skips, and that <c>pg_rewind</c> skips below the top level.
     /// </summary>
-    public const string NotCopied = "pgsql_tmp.";
+    public const string NotCopiedPrefix = "pgsql_tmp.";
 
     /// <summary>
     /// Returns a path inside that folder, and so on its file system, that no copy or backup of this node includes.
     /// </summary>
-    public static string KeptIn(string folder, string name) => Path.Combine(folder, KeptName, NotCopied + name);
+    public static string AgentPathIn(string folder, string name) =>
+        Path.Combine(folder, AgentFolderName, NotCopiedPrefix + name);
 
     /// <summary>
     /// Returns a path to which the folder's files can be renamed: the given path in the agent's home folder if that is
     /// on the same mount, and otherwise its counterpart inside the folder itself.
     /// </summary>
-    public static string Near(string folder, ServerPaths paths, string inHome) => MountOf(folder) == MountOf(paths.Home)
-        ? inHome
-        : KeptIn(folder, Path.GetRelativePath(paths.Home, inHome));
+    public static string OnSameMountAs(string folder, ServerPaths paths, string inHome) =>
+        MountOf(folder) == MountOf(paths.Home)
+            ? inHome
+            : AgentPathIn(folder, Path.GetRelativePath(paths.Home, inHome));
 
     /// <summary>
     /// Identifies the mount of a path. The results are equal exactly where a rename works, so they differ for two
@@ -42,11 +44,11 @@ internal static partial class Disks
     {
         // O_PATH: open the folder only to identify it, which needs no permission to read it.
         const int onlyPath = 0x200000;
-        path = Existing(path);
-        var folder = Libc.Open(path, onlyPath | Libc.CloseOnExec);
-        var mount = ServerFiles.Read($"/proc/self/fdinfo/{folder}").Split('\n')
+        path = NearestExistingFolder(path);
+        var descriptor = Libc.Open(path, onlyPath | Libc.CloseOnExec);
+        var mount = ServerFiles.Read($"/proc/self/fdinfo/{descriptor}").Split('\n')
             .FirstOrDefault(each => each.StartsWith("mnt_id", StringComparison.Ordinal), "");
-        _ = Libc.Close(folder);
+        _ = Libc.Close(descriptor);
         return (Libc.IdentityOf(path)?.Device, mount);
     }
 
@@ -56,7 +58,7 @@ internal static partial class Disks
         from need in needs
         group need by MountOf(need.Folder).Device into shared
         let folder = shared.MaxBy(each => each.Bytes).Folder
-        let disk = new DriveInfo(Existing(folder))
+        let disk = new DriveInfo(NearestExistingFolder(folder))
         let bytes = shared.Sum(each => each.Bytes)
         // ZFS and Btrfs compress, so a copy may fit although its files are larger than the free space.
         where bytes > disk.AvailableFreeSpace && disk.DriveFormat is not ("zfs" or "btrfs")
@@ -66,11 +68,11 @@ internal static partial class Disks
     /// <summary>The fullest of the copy's file systems, with a warning unless it has enough room.</summary>
     public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
     {
-        var folders = ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
+        var folders = ServerFiles.ListEntries(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
         var (folder, space) = folders
-            .Select(each => (Folder: each, Space: FileSpace.Of(Existing(each))))
-            .MaxBy(each => RoomIn(each.Space));
-        var room = RoomIn(space);
+            .Select(each => (Folder: each, Space: FileSpace.Measure(NearestExistingFolder(each))))
+            .MaxBy(each => ClassifyRoom(each.Space));
+        var room = ClassifyRoom(space);
         if (room == DiskRoom.Enough) return (room, null);
         var left = HasNoInodes(space) ? "no inodes" : $"{space.FreeBytes >> 20} MB";
         var warning = $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {left} left, "
@@ -84,9 +86,9 @@ internal static partial class Disks
     /// <summary>
     /// Renames a file, folder or link. Unlike <see cref="File.Move(string, string)"/>, it never falls back to copying.
     /// </summary>
-    public static void Rename(string from, string to) => Check(Libc.Rename(from, to), from, "moved", to);
+    public static void Rename(string from, string to) => ThrowIfFailed(Libc.Rename(from, to), from, "moved", to);
 
-    public static void Link(string from, string to) => Check(AddName(from, to), from, "linked", to);
+    public static void Link(string from, string to) => ThrowIfFailed(CreateHardLink(from, to), from, "linked", to);
 
     /// <summary>Makes changes to the folder's entries durable.</summary>
     public static void Sync(string folder) => DurableFile.SyncEntry(Path.Combine(folder, "any"));
@@ -95,7 +97,7 @@ internal static partial class Disks
     {
         try
         {
-            if (IsFolder(folder) && ServerFiles.EntriesOf(folder) is []) Directory.Delete(folder);
+            if (IsFolder(folder) && ServerFiles.ListEntries(folder) is []) Directory.Delete(folder);
         }
         catch (DirectoryNotFoundException)
         {
@@ -106,7 +108,7 @@ internal static partial class Disks
     private static bool HasNoInodes(FileSpace space) => space is { Files: > 0, FreeFiles: 0 };
 
     /// <summary>A disk is full below 1 MB, and low below both 5 % and 1 GB.</summary>
-    private static DiskRoom RoomIn(FileSpace space)
+    private static DiskRoom ClassifyRoom(FileSpace space)
     {
         // A file system that reports no size cannot be judged.
         if (space.Bytes == 0) return DiskRoom.Enough;
@@ -114,15 +116,15 @@ internal static partial class Disks
         return space.FreeBytes < Math.Min(space.Bytes / 20, 1 << 30) ? DiskRoom.Low : DiskRoom.Enough;
     }
 
-    private static string Existing(string path) =>
-        Directory.Exists(path) ? path : Existing(Path.GetDirectoryName(path) ?? "/");
+    private static string NearestExistingFolder(string path) =>
+        Directory.Exists(path) ? path : NearestExistingFolder(Path.GetDirectoryName(path) ?? "/");
 
-    private static void Check(int result, string from, string verb, string to)
+    private static void ThrowIfFailed(int result, string from, string verb, string to)
     {
         if (result != 0)
             throw new IOException($"{from} cannot be {verb} to {to}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
     [LibraryImport("libc", EntryPoint = "link", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int AddName(string from, string to);
+    private static partial int CreateHardLink(string from, string to);
 }

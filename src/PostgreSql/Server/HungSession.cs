@@ -10,23 +10,23 @@ namespace Ocf.PostgreSql;
 internal static partial class HungSession
 {
     /// <summary>The numbers of the system calls <c>pidfd_open</c> and <c>pidfd_getfd</c>.</summary>
-    private const int OpenProcess = 434, BorrowDescriptor = 438;
+    private const int PidFdOpen = 434, PidFdGetFd = 438;
 
     /// <summary><c>SHUT_RDWR</c>: shuts a socket down in both directions.</summary>
-    private const int BothWays = 2;
+    private const int ShutReadWrite = 2;
 
     /// <summary>Shuts the process's sockets down, if the kernel lets the caller duplicate their descriptors.</summary>
     public static void Disconnect(ServerProcess process)
     {
-        var handle = (int)ServiceUser.SystemCall(OpenProcess, (uint)process.Id, second: 0, third: 0);
+        var handle = (int)ServiceUser.SystemCall(PidFdOpen, (uint)process.Id, second: 0, third: 0);
         if (handle < 0) return;
         // Check again that the process is a killed one, because another may have got its id meanwhile.
-        foreach (var number in process.IsKilled ? process.FindSockets() : [])
+        foreach (var descriptor in process.IsKilled ? process.FindSockets() : [])
         {
-            var borrowed = (int)ServiceUser.SystemCall(BorrowDescriptor, (uint)handle, (uint)number, third: 0);
-            if (borrowed < 0) continue;
-            _ = ShutDown(borrowed, BothWays);
-            _ = Libc.Close(borrowed);
+            var duplicate = (int)ServiceUser.SystemCall(PidFdGetFd, (uint)handle, (uint)descriptor, third: 0);
+            if (duplicate < 0) continue;
+            _ = ShutDown(duplicate, ShutReadWrite);
+            _ = Libc.Close(duplicate);
         }
 
         _ = Libc.Close(handle);

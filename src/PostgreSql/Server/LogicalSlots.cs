@@ -30,14 +30,14 @@ internal sealed class LogicalSlots(Func<string, List<string[]>> query, bool isPr
     /// Drops a former primary's own failover slots, because a standby does not synchronize a slot while it has its own
     /// of the same name.
     /// </summary>
-    /// <param name="successors">The slots of the present primary.</param>
-    public void DropOutdated(IReadOnlyList<string> successors)
+    /// <param name="primarySlots">The slots of the present primary.</param>
+    public void DropOutdated(IReadOnlyList<string> primarySlots)
     {
         foreach (var row in _rows)
         {
             var name = row[NameColumn];
             var isOwnFailoverSlot = row[FailoverColumn] == "true" && row[SyncedColumn] == "false";
-            if (isOwnFailoverSlot && row[ActiveColumn] == "f" && successors.Contains(name))
+            if (isOwnFailoverSlot && row[ActiveColumn] == "f" && primarySlots.Contains(name))
                 query($"select pg_drop_replication_slot('{name}')");
         }
     }

@@ -15,14 +15,16 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     private readonly List<Assignment> _settings = ConfigurationText.Read(config);
 
     /// <returns>The reason why a real start would fail; null if there is none.</returns>
-    public string? FindExcess() => FindMemoryShortage() ?? FindUnwritableLog() ?? FindLogSubfolder();
+    public string? FindStartObstacle() => FindMemoryShortage() ?? FindUnwritableLog() ?? FindLogSubfolder();
 
-    private static long NumberIn(string text) =>
+    private static long ParseLeadingNumber(string text) =>
         long.TryParse(text.Trim().Split(' ')[0], CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     /// <summary>Reads a number from <c>/proc/meminfo</c>, where sizes are in kilobytes; zero if it is absent.</summary>
-    private static long MemoryFigure(string name) =>
-        ServerFiles.Peek("/proc/meminfo").Split($"{name}:") is [_, var rest, ..] ? NumberIn(rest.Split('\n')[0]) : 0;
+    private static long ReadMemInfo(string name) =>
+        ServerFiles.ReadIfAccessible("/proc/meminfo").Split($"{name}:") is [_, var rest, ..]
+            ? ParseLeadingNumber(rest.Split('\n')[0])
+            : 0;
 
     private bool IsOn(string name) => _settings.ValueOf(name)?.ToLowerInvariant() is "on" or "true" or "yes" or "1";
 
@@ -30,21 +32,21 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     {
         if (IsOn("huge_pages") && _settings.ValueOf("huge_page_size") is null)
         {
-            var pages = NumberIn(readSetting("shared_memory_size_in_huge_pages"));
-            var reserved = MemoryFigure("HugePages_Total")
-                + NumberIn(ServerFiles.Peek("/proc/sys/vm/nr_overcommit_hugepages"));
+            var pages = ParseLeadingNumber(readSetting("shared_memory_size_in_huge_pages"));
+            var reserved = ReadMemInfo("HugePages_Total")
+                + ParseLeadingNumber(ServerFiles.ReadIfAccessible("/proc/sys/vm/nr_overcommit_hugepages"));
             return pages > reserved
                 ? $"the server would need {pages} huge pages, and this machine has {reserved}: raise vm.nr_hugepages"
                 : null;
         }
 
-        var neededMegabytes = NumberIn(readSetting("shared_memory_size"));
+        var neededMegabytes = ParseLeadingNumber(readSetting("shared_memory_size"));
         // The limit of strict overcommit does not count huge pages, which the server tries first.
-        var isStrict = ServerFiles.Peek("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
-            && MemoryFigure("HugePages_Total") == 0;
-        var megabytes = (isStrict ? MemoryFigure("CommitLimit") : MemoryFigure("MemTotal")) >> 10;
-        return megabytes > 0 && neededMegabytes > megabytes
-            ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has {megabytes} MB: "
+        var isStrict = ServerFiles.ReadIfAccessible("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
+            && ReadMemInfo("HugePages_Total") == 0;
+        var availableMegabytes = (isStrict ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;
+        return availableMegabytes > 0 && neededMegabytes > availableMegabytes
+            ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has {availableMegabytes} MB: "
                 + "lower shared_buffers"
             : null;
     }

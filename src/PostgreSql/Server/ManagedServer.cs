@@ -14,7 +14,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>A server that answers nothing for this long has failed.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private const string PasswordLink = "pgpass.stream-";
+    private const string PasswordLinkPrefix = "pgpass.stream-";
 
     private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1), ReloadPause = TimeSpan.FromSeconds(5);
 
@@ -23,7 +23,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private ServerSettings? _written;
 
     /// <summary>The command-line arguments that raise a standby's limits to those of its primary.</summary>
-    private string[] _raised = [];
+    private string[] _raisedLimits = [];
 
     /// <summary>A random value in the written settings, by which a session shows that they are loaded.</summary>
     private string _stamp = "";
@@ -32,7 +32,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private bool _isInForce, _wasReady;
 
     /// <summary>The process id of the postmaster; zero if none was started.</summary>
-    private int _process;
+    private int _processId;
 
     public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
         SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
@@ -54,19 +54,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool IsInspected { get; set; }
 
     /// <summary>Whether a package upgrade has replaced the executable that the server is running.</summary>
-    public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_process}/exe") is { } running
+    public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_processId}/exe") is { } running
         && running != Libc.IdentityOf(Path.Combine(paths.Programs, "postgres"));
 
     /// <summary>The synchronous replication rule, which <see cref="TryApply"/> puts into force.</summary>
     public SyncRule Rule { get; set; } = SyncRule.Never;
 
-    public bool IsStarted => _process != 0 && !_sinceShutdown.IsRunning;
+    public bool IsStarted => _processId != 0 && !_sinceShutdown.IsRunning;
 
     /// <summary>Whether the server has shut down and its archiver is still within its grace period.</summary>
     public bool IsArchiving => _sinceShutdown.IsRunning && _sinceShutdown.Elapsed < Postmaster.ArchiverTimeout
-        && ProcessEntry.Find(_process) is not null;
+        && ProcessEntry.Find(_processId) is not null;
 
-    public bool HasEnded => ProcessEntry.Find(_process) is null;
+    public bool HasEnded => ProcessEntry.Find(_processId) is null;
 
     /// <summary>Whether the server has an upstream to stream from.</summary>
     public bool IsAttached => _upstream != "";
@@ -75,22 +75,22 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool IgnoresReloads { get; private set; }
 
     /// <summary>How often somebody else has changed what the agent has set.</summary>
-    public int Overrides { get; private set; }
+    public int OverrideCount { get; private set; }
 
-    public ILookup<string, ServerProcess> Processes => ServerProcess.Below(_process);
+    public ILookup<string, ServerProcess> Processes => ServerProcess.GetChildren(_processId);
 
-    private ServerSettings Wanted => new(
-        self, context().Options.Port, context().Options.SlotSize, OwnSettings.Usable,
+    private ServerSettings DesiredSettings => new(
+        self, context().Options.Port, context().Options.SlotSize, OwnSettings.UsableFile,
         IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
         new ArchiveQueue(paths).IsEmpty)
     {
-        Common = OwnSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
+        CommonSettings = OwnSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
     };
 
     /// <summary>Starts the server as a standby.</summary>
     public void Start(string upstream = "")
     {
-        _raised = [];
+        _raisedLimits = [];
         StartStandby(upstream);
     }
 
@@ -100,13 +100,13 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public void Resume(SyncRule rule)
     {
-        Prepare(rule, upstream: "");
+        PrepareStart(rule, upstream: "");
         File.Delete(paths.InData("standby.signal"));
         Launch([]);
         var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, context().ActionTimeout) && !HasEnded;
-        KeepStandbySignal();
+        EnsureStandbySignal();
         if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastLogMessage}");
-        _raised = [];
+        _raisedLimits = [];
         _wasReady = true;
     }
 
@@ -119,14 +119,14 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </param>
     public void StartRecovery(int timeline, string restoreCommand, int preparedTransactions, Action prepareWal)
     {
-        Prepare(SyncRule.Alone, upstream: "");
+        PrepareStart(SyncRule.Alone, upstream: "");
         prepareWal();
         ServerFiles.WriteIfChanged(paths.InData("recovery.signal"), text: "");
         WriteSettings();
         LaunchClosed(
         [
             $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--hot_standby=off",
-            .. ServerLimits.RaisedFor(preparedTransactions, paths),
+            .. ServerLimits.GetPreparedTransactionArguments(preparedTransactions, paths),
         ]);
     }
 
@@ -135,7 +135,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public void StartClosed()
     {
-        Prepare(SyncRule.Alone, upstream: "");
+        PrepareStart(SyncRule.Alone, upstream: "");
         if (OwnSettings.Error != "") throw new IOException($"the configuration does not load: {OwnSettings.Error}");
         LaunchClosed();
     }
@@ -149,7 +149,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         OwnSettings.Check();
         if (OwnSettings.Error != "") return false;
         WriteSettings();
-        return ServerLimits.Raised(paths) is not [];
+        return ServerLimits.GetRaisingArguments(paths) is not [];
     }
 
     /// <summary>Switches to another connection string for the same upstream.</summary>
@@ -166,9 +166,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <param name="upstream">A connection string; empty for none.</param>
     public void Attach(string upstream)
     {
-        Array.ForEach(Directory.GetFiles(paths.Home, PasswordLink + "*"), File.Delete);
+        Array.ForEach(Directory.GetFiles(paths.Home, PasswordLinkPrefix + "*"), File.Delete);
         _upstream = upstream;
-        _passwordFile = paths.InHome($"{PasswordLink}{Guid.NewGuid():N}");
+        _passwordFile = paths.InHome($"{PasswordLinkPrefix}{Guid.NewGuid():N}");
         if (IsAttached) File.CreateSymbolicLink(_passwordFile, "pgpass");
     }
 
@@ -181,7 +181,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// Creates <c>standby.signal</c>. A primary has the file too, so that whoever starts it after a crash does not
     /// create a second primary.
     /// </summary>
-    public void KeepStandbySignal() => ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
+    public void EnsureStandbySignal() => ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
 
     /// <summary>
     /// Promotes the server by file and signal, as <c>pg_ctl promote</c> does. This works even if the server admits no
@@ -196,7 +196,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         SqlSession.Ping(_postmaster.Socket, Timeout);
         if (!Postmaster.WaitFor(HasEndedRecovery, context().ActionTimeout))
             throw new IOException($"the server does not end its recovery; see {paths.Log}");
-        KeepStandbySignal();
+        EnsureStandbySignal();
 
         bool HasEndedRecovery() => IsReady() && !File.Exists(paths.InData("standby.signal"))
             && Query("select pg_is_in_recovery()") is [["f"]];
@@ -205,20 +205,20 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>
     /// Shuts the server down, and returns as soon as the standbys have all WAL. See <see cref="IsArchiving"/>.
     /// </summary>
-    public void ShutDown(TimeSpan cleanly)
+    public void ShutDown(TimeSpan cleanStopTimeout)
     {
         Dispose();
-        if (_postmaster.TryShutDown(cleanly) && _postmaster.Id is not null) _sinceShutdown.Restart();
+        if (_postmaster.TryShutDown(cleanStopTimeout) && _postmaster.Id is not null) _sinceShutdown.Restart();
         else Stop(TimeSpan.Zero);
     }
 
-    public void Stop(TimeSpan cleanly)
+    public void Stop(TimeSpan cleanStopTimeout)
     {
         Dispose();
-        _postmaster.Stop(cleanly);
-        if (_process != 0 && Postmaster.WaitFor(() => ProcessEntry.Find(_process) is null, Postmaster.KillTimeout))
-            ChildProcess.Collect(_process);
-        _process = 0;
+        _postmaster.Stop(cleanStopTimeout);
+        if (_processId != 0 && Postmaster.WaitFor(() => ProcessEntry.Find(_processId) is null, Postmaster.KillTimeout))
+            ChildProcess.Reap(_processId);
+        _processId = 0;
         _sinceShutdown.Reset();
         Detach();
     }
@@ -236,10 +236,10 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
             return _wasReady;
         }
 
-        var words = _postmaster.LastLogMessage;
-        if (_wasReady) throw new ServerEnded($"the server has ended: {words}; see {paths.Log}");
+        var logMessage = _postmaster.LastLogMessage;
+        if (_wasReady) throw new ServerEnded($"the server has ended: {logMessage}; see {paths.Log}");
         // A standby exits at its start if its limits are too low. It is then restarted with higher ones.
-        if (!TryRaiseLimits()) throw new ServerEnded($"the server does not start: {words}");
+        if (!TryRaiseLimits()) throw new ServerEnded($"the server does not start: {logMessage}");
         return false;
     }
 
@@ -255,11 +255,11 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public bool TryRaiseLimits()
     {
-        var raised = ServerLimits.Raised(paths);
+        var raised = ServerLimits.GetRaisingArguments(paths);
         var upstream = _upstream;
-        if (!raised.Except(_raised).Any()) return false;
+        if (!raised.Except(_raisedLimits).Any()) return false;
         // Of two arguments for one setting the last counts.
-        _raised = [.. _raised, .. raised];
+        _raisedLimits = [.. _raisedLimits, .. raised];
         Stop(Timeout);
         StartStandby(upstream);
         return true;
@@ -271,20 +271,20 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public bool TryApply()
     {
-        var isNew = _written != Wanted;
-        var shows = isNew ? false : ShowsSettings();
-        if (shows == false && (isNew || _isInForce || _sinceReload.Elapsed > ReloadPause))
+        var isNew = _written != DesiredSettings;
+        var areSettingsShown = isNew ? false : ShowsSettings();
+        if (areSettingsShown == false && (isNew || _isInForce || _sinceReload.Elapsed > ReloadPause))
         {
             // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
-            if (!isNew && _isInForce) Overrides++;
+            if (!isNew && _isInForce) OverrideCount++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
             var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
             IgnoresReloads = hasTimedOut && !isNew;
-            if (shows != true) OwnSettings.Check();
+            if (areSettingsShown != true) OwnSettings.Check();
         }
 
-        if (shows != true) return false;
+        if (areSettingsShown != true) return false;
         // The postmaster answers a ping only after it has signalled all its children. Only a sync rule depends on that.
         if (!_isInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
         IgnoresReloads = false;
@@ -294,8 +294,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         // The wait ends when a session shows the settings, or when there is no session to ask.
         bool IsWaitOver()
         {
-            shows = ShowsSettings();
-            return shows != false;
+            areSettingsShown = ShowsSettings();
+            return areSettingsShown != false;
         }
     }
 
@@ -303,9 +303,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// Restores the agent's lines in <c>pg_hba.conf</c>. Configuration management may replace that file, which must not
     /// cause a failover.
     /// </summary>
-    public void KeepRules()
+    public void EnsureHbaRules()
     {
-        if (WriteRules()) _postmaster.Signal(Postmaster.Reload);
+        if (WriteHbaRules()) _postmaster.Signal(Postmaster.Reload);
     }
 
     public List<string[]> Query(string statements) => Sessions.Query(statements, Timeout);
@@ -315,20 +315,20 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     private void StartStandby(string upstream)
     {
-        Prepare(SyncRule.Never, upstream);
-        new ArchiveQueue(paths).EnqueueReadyBeforeStart(OwnSettings.Usable);
-        Launch(_raised);
+        PrepareStart(SyncRule.Never, upstream);
+        new ArchiveQueue(paths).EnqueueReadyBeforeStart(OwnSettings.UsableFile);
+        Launch(_raisedLimits);
     }
 
-    private void Prepare(SyncRule rule, string upstream)
+    private void PrepareStart(SyncRule rule, string upstream)
     {
-        if (_process != 0) Stop(TimeSpan.Zero);
+        if (_processId != 0) Stop(TimeSpan.Zero);
         Rule = rule;
         _wasReady = false;
         IgnoresReloads = false;
         Attach(upstream);
-        KeepStandbySignal();
-        new WalFolder(paths.Wal).ForgetTimelinesAfter(timeline: null);
+        EnsureStandbySignal();
+        new WalFolder(paths.Wal).DeleteTimelinesAfter(timeline: null);
         ServerLimits.RemoveNote(paths);
         OwnSettings.Check();
     }
@@ -348,31 +348,31 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void Launch(string[] arguments)
     {
         WriteSettings();
-        _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.FileOf(paths));
-        WriteRules();
-        _process = _postmaster.Start(
-            ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.FileOf(paths)}", .. arguments]);
+        _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.GetFilePath(paths));
+        WriteHbaRules();
+        _processId = _postmaster.Start(
+            ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.GetFilePath(paths)}", .. arguments]);
     }
 
     private void WriteSettings()
     {
-        var wanted = Wanted;
-        if (wanted != _written) _stamp = $"{Guid.NewGuid():N}";
+        var desired = DesiredSettings;
+        if (desired != _written) _stamp = $"{Guid.NewGuid():N}";
         _written = null;
         _isInForce = false;
-        if (wanted.Included != OwnSettings.SavedFile) OwnSettings.Write();
-        wanted.Write(paths, _stamp);
-        _written = wanted;
+        if (desired.IncludedFile != OwnSettings.SavedFile) OwnSettings.Write();
+        desired.Write(paths, _stamp);
+        _written = desired;
         _sinceReload.Restart();
     }
 
     /// <summary>Adds the agent's lines to <c>pg_hba.conf</c>, and returns whether the file has changed.</summary>
-    private bool WriteRules() =>
+    private bool WriteHbaRules() =>
         ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
 
     /// <summary>Whether a session shows the wanted settings; null if there is no session.</summary>
     private bool? ShowsSettings() => Sessions.TryQuery($"""
         select current_setting('{ServerSettings.Stamp}'), current_setting('synchronous_standby_names'),
             current_setting('primary_conninfo')
-        """)?[0].SequenceEqual([_stamp, Wanted.StandbyNames, Wanted.Upstream]);
+        """)?[0].SequenceEqual([_stamp, DesiredSettings.StandbyNames, DesiredSettings.Upstream]);
 }

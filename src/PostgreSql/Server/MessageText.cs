@@ -7,10 +7,10 @@ namespace Ocf.PostgreSql;
 internal static class MessageText
 {
     /// <summary>Returns the text as one line, truncated to at most that many bytes of UTF-8.</summary>
-    public static string Fit(string text, int bytes)
+    public static string Fit(string text, int maxBytes)
     {
-        var line = PlainText.Line(text);
-        Utf8.FromUtf16(line, stackalloc byte[bytes], out var fitting, out _);
-        return line[..fitting];
+        var line = PlainText.CleanLine(text);
+        Utf8.FromUtf16(line, stackalloc byte[maxBytes], out var fittingChars, out _);
+        return line[..fittingChars];
     }
 }

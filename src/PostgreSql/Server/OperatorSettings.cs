@@ -15,22 +15,23 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     {
         get
         {
-            var given = options();
-            if (given.Stanza == "") return given.Settings;
+            var current = options();
+            if (current.Stanza == "") return current.Settings;
             string[] implied = ["archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}"];
             // An implied line is left out if the operator has set the same name.
             var added = implied
-                .Where(line => !ServerSettings.NamesIn(line).Intersect(ServerSettings.NamesIn(given.Settings)).Any());
-            return string.Join('\n', [given.Settings, .. added]);
+                .Where(line => !ServerSettings.ParseSettingNames(line)
+                .Intersect(ServerSettings.ParseSettingNames(current.Settings)).Any());
+            return string.Join('\n', [current.Settings, .. added]);
         }
     }
 
     public string CommonFile => paths.InHome("settings");
 
-    private string ArchiveCommand => $"{new ArchiveTool(paths, options()).PgBackRest} archive-push %p";
+    private string ArchiveCommand => $"{new ArchiveTool(paths, options()).PgBackRestPrefix} archive-push %p";
 
     /// <summary>This node's configuration file, or a file that includes both it and the common lines.</summary>
-    private string OwnFile => Common == "" ? paths.Config : paths.InHome("combined.conf");
+    private string CurrentFile => Common == "" ? paths.Config : paths.InHome("combined.conf");
 
     /// <summary>Why the configuration does not load; empty if it did at the last check.</summary>
     public string Error { get; private set; } = "";
@@ -38,17 +39,17 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     public bool IsSaved => File.Exists(SavedFile);
 
     /// <summary>The file that the server is to read.</summary>
-    public string Usable => Error != "" && IsSaved ? SavedFile : OwnFile;
+    public string UsableFile => Error != "" && IsSaved ? SavedFile : CurrentFile;
 
     public string SavedFile => paths.InHome("last-good.conf");
 
-    /// <summary>Writes the files that <see cref="Usable"/> may name.</summary>
+    /// <summary>Writes the files that <see cref="UsableFile"/> may name.</summary>
     public void Write()
     {
         if (Common == "") return;
         ServerFiles.WriteIfChanged(CommonFile, Common + "\n");
         ServerFiles.WriteIfChanged(
-            OwnFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
+            CurrentFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
     }
 
     /// <summary>Has the server read a setting, to test whether the configuration loads, and sets the error.</summary>
@@ -57,7 +58,7 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
         try
         {
             Write();
-            new ServerPrograms(paths).ReadSetting("port", OwnFile);
+            new ServerPrograms(paths).ReadSetting("port", CurrentFile);
             Error = "";
         }
         catch (IOException fault)
@@ -76,10 +77,10 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
         if (Error != "" || rows.Exists(row => row[0] == "" || row[2] == SavedFile)) return;
         ServerFiles.WriteIfChanged(SavedFile, string.Concat(
             from row in rows
-            where row[2] != ServerSettings.FileOf(paths) && row[2] != paths.AutoConfig
-            select LineOf(row[0], row[1])));
+            where row[2] != ServerSettings.GetFilePath(paths) && row[2] != paths.AutoConfig
+            select FormatLine(row[0], row[1])));
     }
 
-    public static string LineOf(string name, string value) =>
+    public static string FormatLine(string name, string value) =>
         $"{name} = {ServerSettings.Quote(value).Replace("\n", @"\n")}\n";
 }

@@ -17,7 +17,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <summary>The signals SIGINT and SIGQUIT, which request a fast and an immediate shutdown.</summary>
     private const int FastStop = 2, ImmediateStop = 3;
 
-    private const long MaxLog = 64 << 20;
+    private const long MaxLogBytes = 64 << 20;
 
     public static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(5);
 
@@ -28,23 +28,23 @@ internal sealed class Postmaster(ServerPaths paths)
     private static readonly TimeSpan ConsumerTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>How long an ordinary shutdown is given before further measures are considered.</summary>
-    private static readonly TimeSpan DefaultStop = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan StopGrace = TimeSpan.FromMilliseconds(500);
 
     private string PidFile => paths.InData("postmaster.pid");
 
-    private string[] Lines => ServerFiles.Peek(PidFile).Split('\n', StringSplitOptions.TrimEntries);
+    private string[] PidFileLines => ServerFiles.ReadIfAccessible(PidFile).Split('\n', StringSplitOptions.TrimEntries);
 
     /// <summary>
     /// The process id of the postmaster; null if it is not running. The id in the PID file is verified, because after a
     /// reboot another process may have it.
     /// </summary>
-    public int? Id => ServerOptions.NumberOf(Lines[0]) is { } id && IsOfServer(id) ? id : null;
+    public int? Id => ServerOptions.ParseNumber(PidFileLines[0]) is { } id && BelongsToServer(id) ? id : null;
 
     /// <summary>Whether the eighth line of the PID file says that the server accepts connections.</summary>
-    public bool IsReady => Lines is [_, _, _, _, _, _, _, "ready", ..];
+    public bool IsReady => PidFileLines is [_, _, _, _, _, _, _, "ready", ..];
 
     /// <summary>The path of the server's Unix socket, from the port and the folder in the PID file.</summary>
-    public string Socket => Lines is [_, _, _, var port, not "" and var folder, ..]
+    public string Socket => PidFileLines is [_, _, _, var port, not "" and var folder, ..]
         ? Path.Combine(paths.Data, folder, $".s.PGSQL.{port}")
         : throw new IOException("the server has no Unix socket: set unix_socket_directories");
 
@@ -53,19 +53,19 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         get
         {
-            var lines = TailOf(paths.Log);
+            var lines = ReadTail(paths.Log);
             // With logging_collector the rest goes to a file that the server names.
             var lastServerLine = Array.FindLast(lines, each => !each.Contains(" ocf: "));
             if (lastServerLine is not null && lastServerLine.Contains("Future log output"))
             {
-                var destination = ServerFiles.Peek(paths.InData("current_logfiles")).Split('\n')[0];
-                if (destination.Split(' ', 2) is [_, var file]) lines = TailOf(paths.InData(file));
+                var destination = ServerFiles.ReadIfAccessible(paths.InData("current_logfiles")).Split('\n')[0];
+                if (destination.Split(' ', 2) is [_, var file]) lines = ReadTail(paths.InData(file));
             }
 
             // "the database system is starting up" and the like only refuse a client, and do not end the server.
             var fatal = Array.FindLast(lines, each => (each.Contains("FATAL") || each.Contains("PANIC"))
                 && !each.Contains("the database system is"));
-            return ServerPrograms.MessageOf(fatal ?? lines[^1]);
+            return ServerPrograms.StripLogPrefix(fatal ?? lines[^1]);
         }
     }
 
@@ -73,11 +73,11 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <returns>The process id of the postmaster.</returns>
     public int Start(string[] arguments)
     {
-        using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
+        using var devNull = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
         using var log = OpenLog();
-        var launch = new ServerPrograms(paths).LaunchOf(["postgres", .. arguments]);
-        var output = NumberOf(log);
-        var id = Spawn.Detached(launch, NumberOf(nothing), output, output);
+        var launch = new ServerPrograms(paths).CreateLaunch(["postgres", .. arguments]);
+        var output = GetDescriptorNumber(log);
+        var id = Spawn.StartDetached(launch, GetDescriptorNumber(devNull), output, output);
         if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
         WaitFor(() => ProcessEntry.Find(id) is null || Id == id, TimeSpan.MaxValue);
         return id;
@@ -111,8 +111,8 @@ internal sealed class Postmaster(ServerPaths paths)
 
         bool HasShutDown()
         {
-            if (waited.Elapsed > ConsumerTimeout) EndConsumers(id);
-            return !IsOfServer(id) || (waited.Elapsed > DefaultStop && HasOnlyArchiverLeft(id));
+            if (waited.Elapsed > ConsumerTimeout) TerminateConsumers(id);
+            return !BelongsToServer(id) || (waited.Elapsed > StopGrace && HasOnlyArchiverLeft(id));
         }
     }
 
@@ -120,32 +120,33 @@ internal sealed class Postmaster(ServerPaths paths)
     /// Stops the server, by force if necessary. Also kills the sessions of a postmaster that was killed, which could
     /// still commit.
     /// </summary>
-    /// <param name="cleanly">How long a clean stop may take, which sends all WAL to the standbys.</param>
-    public void Stop(TimeSpan cleanly)
+    /// <param name="cleanStopTimeout">How long a clean stop may take, which sends all WAL to the standbys.</param>
+    public void Stop(TimeSpan cleanStopTimeout)
     {
         if (Id is { } id)
         {
-            if (cleanly > TimeSpan.Zero && TryShutDown(cleanly)) WaitFor(() => !IsOfServer(id), ArchiverTimeout);
+            if (cleanStopTimeout > TimeSpan.Zero && TryShutDown(cleanStopTimeout))
+                WaitFor(() => !BelongsToServer(id), ArchiverTimeout);
             Signal(ImmediateStop);
             Signal(Libc.Continue);
-            WaitFor(() => !IsOfServer(id), DefaultStop);
+            WaitFor(() => !BelongsToServer(id), StopGrace);
         }
 
         KillAll();
         if (File.Exists(PidFile)) File.Delete(PidFile);
     }
 
-    public bool HasProcesses() => Processes().Any(each => !each.IsKilled);
+    public bool HasProcesses() => ListProcesses().Any(each => !each.IsKilled);
 
     /// <summary>Returns the processes that were killed but are still waiting for a disk.</summary>
-    public ServerProcess[] FindHung() => [.. Processes().Where(each => each.IsKilled)];
+    public ServerProcess[] FindHung() => [.. ListProcesses().Where(each => each.IsKilled)];
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
-    public bool IsRunByAgent() => ProcessEntry.All().Exists(each => IsOfServer(each.Id, byFolder: false));
+    public bool IsRunByAgent() => ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, byFolder: false));
 
     public void RotateLog()
     {
-        if (new FileInfo(paths.Log) is not { Exists: true, Length: > MaxLog }) return;
+        if (new FileInfo(paths.Log) is not { Exists: true, Length: > MaxLogBytes }) return;
         File.Copy(paths.Log, paths.Log + ".1", overwrite: true);
         File.WriteAllText(paths.Log, "");
     }
@@ -158,24 +159,24 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         if (!HasProcesses()) return;
         var waited = Stopwatch.StartNew();
-        while (Processes().ToList() is [_, ..] left)
+        while (ListProcesses().ToList() is [_, ..] remaining)
         {
-            if (waited.Elapsed > KillTimeout && left.TrueForAll(each => each.IsKilled)) return;
-            ProcessEntry.Signal(left.Select(each => each.Id), ProcessEntry.Kill);
+            if (waited.Elapsed > KillTimeout && remaining.TrueForAll(each => each.IsKilled)) return;
+            ProcessEntry.Signal(remaining.Select(each => each.Id), ProcessEntry.Kill);
             Thread.Sleep(10);
         }
     }
 
-    private IEnumerable<ServerProcess> Processes() =>
-        ProcessEntry.All().Where(each => IsOfServer(each.Id)).Select(each => new ServerProcess(each.Id));
+    private IEnumerable<ServerProcess> ListProcesses() =>
+        ProcessEntry.ListAll().Where(each => BelongsToServer(each.Id)).Select(each => new ServerProcess(each.Id));
 
     /// <summary>
     /// Terminates the WAL senders that do not serve our standbys. A clean stop waits until every WAL consumer has
     /// confirmed all WAL, which a logical consumer may never do, and clients have no primary meanwhile.
     /// </summary>
-    private static void EndConsumers(int id)
+    private static void TerminateConsumers(int id)
     {
-        foreach (var sender in ServerProcess.Below(id)[ServerProcess.Sender])
+        foreach (var sender in ServerProcess.GetChildren(id)[ServerProcess.Sender])
             if (!sender.Arguments[0].Contains($"{ServerProcess.Sender} {ReplicationLogin.Role} "))
                 sender.Signal(Terminate);
     }
@@ -184,9 +185,9 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         try
         {
-            var left = ServerProcess.Below(id);
-            return left.Contains(ServerProcess.Archiver)
-                && !left.Contains(ServerProcess.Sender)
+            var remaining = ServerProcess.GetChildren(id);
+            return remaining.Contains(ServerProcess.Archiver)
+                && !remaining.Contains(ServerProcess.Sender)
                 && ControlFile.Read(paths).State is "shut down" or "shut down in recovery";
         }
         catch (IOException)
@@ -196,7 +197,7 @@ internal sealed class Postmaster(ServerPaths paths)
         }
     }
 
-    private static string[] TailOf(string file)
+    private static string[] ReadTail(string file)
     {
         if (!File.Exists(file)) return [""];
         using var log = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
@@ -224,7 +225,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// Whether the process belongs to this server. Its working directory is normally the data directory; if that is new
     /// or was moved, the configuration file in its arguments identifies it.
     /// </summary>
-    private bool IsOfServer(int process, bool byFolder = true)
+    private bool BelongsToServer(int process, bool byFolder = true)
     {
         try
         {
@@ -234,7 +235,7 @@ internal sealed class Postmaster(ServerPaths paths)
             if (byFolder && folder == Libc.IdentityOf(paths.Data)) return true;
             return File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/");
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             return false;
         }

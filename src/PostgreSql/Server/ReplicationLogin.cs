@@ -15,9 +15,9 @@ internal sealed class ReplicationLogin(string password)
     /// <summary>
     /// Ends each line that the agent adds to <c>pg_hba.conf</c>, so that it can replace those lines later.
     /// </summary>
-    private const string Mark = " # by Ocf";
+    private const string LineMarker = " # by Ocf";
 
-    private readonly string _verifier = VerifierOf(Encoding.UTF8.GetBytes(password));
+    private readonly string _verifier = ComputeVerifier(Encoding.UTF8.GetBytes(password));
 
     public static string NewPassword() => RandomNumberGenerator.GetHexString(64, lowercase: true);
 
@@ -29,7 +29,7 @@ internal sealed class ReplicationLogin(string password)
     public static string ConnectionTo(CopyNode node, ServerOptions options, ServerPaths paths) =>
         $"host={string.Join(',', node.Addresses)} port={options.Port} user={Role} dbname=postgres gssencmode=disable "
         + (options.SslMode == "" ? "" : $"sslmode={options.SslMode} ")
-        + (options.Authority is { } file ? $"sslrootcert={ServerSettings.Quote(file)} " : "")
+        + (options.RootCertificate is { } file ? $"sslrootcert={ServerSettings.Quote(file)} " : "")
         + $"passfile={ServerSettings.Quote(paths.InHome("pgpass"))} connect_timeout=5 "
         + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000 "
         + "options=--tcp_user_timeout=20000";
@@ -42,18 +42,19 @@ internal sealed class ReplicationLogin(string password)
     /// <param name="isInspected">Whether <c>pg_upgrade</c> must be able to log in to every database.</param>
     public static string WithRules(string rules, CopyContext context, bool isInspected = false)
     {
-        string[] first =
+        string[] leadingRules =
         [
             $"local {(isInspected ? "all" : "postgres")} \"{context.Options.User}\" peer",
             .. context.Nodes.SelectMany(each => each.Addresses).Select(NetworkOf).Distinct()
                 .Select(each => $"host replication,postgres {Role} {each} scram-sha-256"),
             $"host replication,all {Role} all reject",
             // Convert the lines to the representation of the file: one character for each byte of UTF-8.
-            .. context.Options.Rules.Select(line => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line))),
+            .. context.Options.HbaRules.Select(line => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line))),
         ];
-        var own = rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(Mark, StringComparison.Ordinal));
-        var last = context.Options.Clients.Select(each => $"host all all {each} scram-sha-256{Mark}");
-        return string.Join('\n', [.. first.Select(each => each + Mark), .. own, .. last, ""]);
+        var nodeRules =
+            rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(LineMarker, StringComparison.Ordinal));
+        var clientRules = context.Options.Clients.Select(each => $"host all all {each} scram-sha-256{LineMarker}");
+        return string.Join('\n', [.. leadingRules.Select(each => each + LineMarker), .. nodeRules, .. clientRules, ""]);
     }
 
     /// <summary>Writes the password file, in the format of <c>.pgpass</c>.</summary>
@@ -67,7 +68,7 @@ internal sealed class ReplicationLogin(string password)
     /// <param name="isSuperuser">
     /// Makes the role a superuser. Set only while a rewind needs a reserved connection.
     /// </param>
-    public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
+    public void EnsureRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
         var found = query($"""
             select rolpassword, rolcanlogin and rolreplication and rolsuper = {isSuperuser} and rolconnlimit < 0
@@ -100,13 +101,13 @@ internal sealed class ReplicationLogin(string password)
     /// Computes the SCRAM verifier (RFC 5802). All nodes derive the same salt, so a new primary need not write before
     /// standbys can follow it.
     /// </summary>
-    private static string VerifierOf(byte[] secret)
+    private static string ComputeVerifier(byte[] secret)
     {
         const int rounds = 4096;
         var salt = HMACSHA256.HashData(secret, "Salt"u8)[..16];
         var salted = Rfc2898DeriveBytes.Pbkdf2(secret, salt, rounds, HashAlgorithmName.SHA256, 32);
-        var stored = Convert.ToBase64String(SHA256.HashData(HMACSHA256.HashData(salted, "Client Key"u8)));
-        var server = Convert.ToBase64String(HMACSHA256.HashData(salted, "Server Key"u8));
-        return $"SCRAM-SHA-256${rounds}:{Convert.ToBase64String(salt)}${stored}:{server}";
+        var storedKey = Convert.ToBase64String(SHA256.HashData(HMACSHA256.HashData(salted, "Client Key"u8)));
+        var serverKey = Convert.ToBase64String(HMACSHA256.HashData(salted, "Server Key"u8));
+        return $"SCRAM-SHA-256${rounds}:{Convert.ToBase64String(salt)}${storedKey}:{serverKey}";
     }
 }

@@ -11,22 +11,22 @@ namespace Ocf.PostgreSql;
 internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeId self)
 {
     /// <summary>The SQL clauses that select the agent's own slots.</summary>
-    private const string Ours = "from pg_replication_slots where slot_name ~ '^ocf_[0-9]+$'";
+    private const string FromOurSlots = "from pg_replication_slots where slot_name ~ '^ocf_[0-9]+$'";
 
     /// <summary>
     /// Ensures that exactly these nodes have a usable slot. A slot that the server has given up at
     /// <c>max_slot_wal_keep_size</c> cannot be used again, and is recreated. So is a former primary's slot that retains
     /// <c>hot_standby_feedback</c> state, which would block vacuum on the new primary.
     /// </summary>
-    public void KeepFor(NodeSet nodes)
+    public void EnsureSlotsFor(NodeSet nodes)
     {
-        var names = $"'{{{string.Join(',', nodes.Select(ServerSettings.SlotOf))}}}'::name[]";
+        var names = $"'{{{string.Join(',', nodes.Select(ServerSettings.GetSlotName))}}}'::name[]";
         query($"""
-            select pg_drop_replication_slot(slot_name) {Ours} and not active and (slot_name <> all ({names})
+            select pg_drop_replication_slot(slot_name) {FromOurSlots} and not active and (slot_name <> all ({names})
                 or wal_status = 'lost' or restart_lsn is null
                 or (coalesce(xmin, catalog_xmin) is not null and pg_is_in_recovery()));
             select pg_create_physical_replication_slot(name, true) from unnest({names}) name
-                where name not in (select slot_name {Ours})
+                where name not in (select slot_name {FromOurSlots})
             """);
     }
 
@@ -39,13 +39,13 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     /// <returns>The position from which the standbys are to keep WAL.</returns>
     public string AdvanceOnPrimary(ulong unarchived)
     {
-        var own = ServerSettings.SlotOf(self);
+        var ownSlot = ServerSettings.GetSlotName(self);
         return query($"""
-            select pg_replication_slot_advance('{own}', target)
+            select pg_replication_slot_advance('{ownSlot}', target)
                 from pg_control_checkpoint(), least(redo_lsn, '{CopyWords.Lsn(unarchived)}') target
-                where checkpoint_lsn < all (select restart_lsn {Ours} and slot_name <> '{own}')
-                and target > (select restart_lsn {Ours} and slot_name = '{own}');
-            select max(restart_lsn) {Ours} and slot_name = '{own}'
+                where checkpoint_lsn < all (select restart_lsn {FromOurSlots} and slot_name <> '{ownSlot}')
+                and target > (select restart_lsn {FromOurSlots} and slot_name = '{ownSlot}');
+            select max(restart_lsn) {FromOurSlots} and slot_name = '{ownSlot}'
             """)[^1][0];
     }
 
@@ -56,7 +56,7 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     {
         var target = $"least('{CopyWords.Lsn(keptFrom)}', pg_last_wal_replay_lsn())";
         query($"""
-            select pg_replication_slot_advance(slot_name, {target}) {Ours} and not active and restart_lsn < {target}
+            select pg_replication_slot_advance(slot_name, {target}) {FromOurSlots} and not active and restart_lsn < {target}
             """);
     }
 }

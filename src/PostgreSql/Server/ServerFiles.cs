@@ -16,7 +16,7 @@ internal static class ServerFiles
         {
             return File.ReadAllText(path, encoding ?? Encoding.UTF8);
         }
-        catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
+        catch (IOException exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             return "";
         }
@@ -26,7 +26,7 @@ internal static class ServerFiles
     /// Returns the text of the file; empty if it is missing or this user cannot read it. An unreadable file must not
     /// fail a stop, because a failed stop gets the node fenced.
     /// </summary>
-    public static string Peek(string path)
+    public static string ReadIfAccessible(string path)
     {
         try
         {
@@ -60,9 +60,9 @@ internal static class ServerFiles
 
     /// <summary>Creates the data directory, the agent's folder, and any further folders.</summary>
     /// <param name="user">The system user of the server, for the advice in the error message.</param>
-    public static void CreateFolders(ServerPaths paths, string user, params string[] more)
+    public static void CreateFolders(ServerPaths paths, string user, params string[] extraFolders)
     {
-        foreach (var folder in (string[])[paths.Data, paths.Home, .. more])
+        foreach (var folder in (string[])[paths.Data, paths.Home, .. extraFolders])
         {
             try
             {
@@ -76,7 +76,7 @@ internal static class ServerFiles
         }
     }
 
-    public static string[] EntriesOf(string folder) =>
+    public static string[] ListEntries(string folder) =>
         Directory.Exists(folder) ? Directory.GetFileSystemEntries(folder) : [];
 
     /// <summary>Deletes a file or a whole folder, without following links.</summary>

@@ -8,7 +8,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <remarks>
 /// The "note" is a set of lines that the agent appends to <c>postgresql.auto.conf</c> to record the limits that it has
-/// chosen; see <see cref="NoteForBackups"/>.
+/// chosen; see <see cref="WriteNoteForBackups"/>.
 /// </remarks>
 internal static partial class ServerLimits
 {
@@ -20,13 +20,13 @@ internal static partial class ServerLimits
         ("max_locks_per_transaction", "max_locks_per_xact"),
     ];
 
-    private static string Names => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
+    private static string QuotedNames => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
 
     /// <summary>
     /// Returns the server arguments that raise each limit to the value in the control file. Without them, this standby
     /// refuses to replay its WAL.
     /// </summary>
-    public static string[] Raised(ServerPaths paths)
+    public static string[] GetRaisingArguments(ServerPaths paths)
     {
         var programs = new ServerPrograms(paths);
         var control = ControlFile.Read(paths);
@@ -34,7 +34,8 @@ internal static partial class ServerLimits
         foreach (var limit in Limits)
         {
             var needed = (int)control.NumberOf($"{limit.Label} setting");
-            var configured = ServerOptions.NumberOf(programs.ReadSetting(limit.Name, ServerSettings.FileOf(paths)));
+            var configured =
+                ServerOptions.ParseNumber(programs.ReadSetting(limit.Name, ServerSettings.GetFilePath(paths)));
             if (needed > configured) arguments.Add($"--{limit.Name}={needed}");
         }
 
@@ -45,11 +46,12 @@ internal static partial class ServerLimits
     /// Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured
     /// limit suffices.
     /// </summary>
-    public static string[] RaisedFor(int preparedTransactions, ServerPaths paths)
+    public static string[] GetPreparedTransactionArguments(int preparedTransactions, ServerPaths paths)
     {
         const string name = "max_prepared_transactions";
         if (preparedTransactions == 0) return [];
-        var allowed = ServerOptions.NumberOf(new ServerPrograms(paths).ReadSetting(name, ServerSettings.FileOf(paths)));
+        var allowed =
+            ServerOptions.ParseNumber(new ServerPrograms(paths).ReadSetting(name, ServerSettings.GetFilePath(paths)));
         return preparedTransactions > allowed ? [$"--{name}={preparedTransactions}"] : [];
     }
 
@@ -58,15 +60,15 @@ internal static partial class ServerLimits
     /// the agent's files, and could not be recovered without these limits. The setting <c>ocf.limits</c> lists them,
     /// because <c>ALTER SYSTEM</c> drops comments.
     /// </summary>
-    public static void NoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
+    public static void WriteNoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
     {
-        if (Note().IsMatch(ServerFiles.Read(paths.AutoConfig))) return;
+        if (NotePattern().IsMatch(ServerFiles.Read(paths.AutoConfig))) return;
         // The agent sets a limit either on the command line or in a file of its own folder.
-        var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({Names})")
+        var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({QuotedNames})")
             .FindAll(row => row[2] == "command line" || Path.GetDirectoryName(row[3]) == paths.Home)
             .ConvertAll(row => row[..2]);
         if (chosen is []) return;
-        var settingLines = string.Concat(chosen.Select(LineOf));
+        var settingLines = string.Concat(chosen.Select(FormatSettingLine));
         var markerLine = $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n";
         ServerFiles.Edit(paths.AutoConfig, text => text.TrimEnd('\n') + '\n' + settingLines + markerLine);
     }
@@ -78,23 +80,25 @@ internal static partial class ServerLimits
     /// <param name="lines">The name, value and file of each line of the configuration, without the note.</param>
     public static IEnumerable<(string Name, int Running, int Wanted)> Read(
         Func<string, List<string[]>> query, List<string[]> lines) =>
-        from row in query($"select name, setting, boot_val from pg_settings where name in ({Names})")
-        let running = ServerOptions.NumberOf(row[1]) ?? 0
+        from row in query($"select name, setting, boot_val from pg_settings where name in ({QuotedNames})")
+        let running = ServerOptions.ParseNumber(row[1]) ?? 0
         // The last line that sets the limit wins. Without one, the built-in default (boot_val) applies.
         let configured = lines.FindLast(line => line[0] == row[0])?[1] ?? row[2]
-        select (row[0], running, ServerOptions.NumberOf(configured) ?? running);
+        select (row[0], running, ServerOptions.ParseNumber(configured) ?? running);
 
     /// <summary>Returns the limits that the note records, each as <c>name=value</c>.</summary>
-    public static string[] Noted(ServerPaths paths) =>
-        [.. Note().Match(ServerFiles.Read(paths.AutoConfig)).Groups["limit"].Captures.Select(each => each.Value)];
+    public static string[] ReadNotedLimits(ServerPaths paths) =>
+        [.. NotePattern().Match(ServerFiles.Read(paths.AutoConfig)).Groups["limit"].Captures
+            .Select(each => each.Value)];
 
     /// <summary>
     /// Removes the noted limits, which at the next start would override what the operator has set since.
     /// </summary>
     public static void RemoveNote(ServerPaths paths)
     {
-        if (Note().Match(ServerFiles.Read(paths.AutoConfig)) is not { Success: true } note) return;
-        var lines = note.Groups["limit"].Captures.Select(each => LineOf(each.Value.Split('='))).Append(note.Value);
+        if (NotePattern().Match(ServerFiles.Read(paths.AutoConfig)) is not { Success: true } note) return;
+        var lines =
+            note.Groups["limit"].Captures.Select(each => FormatSettingLine(each.Value.Split('='))).Append(note.Value);
         ServerFiles.Edit(paths.AutoConfig, text => lines.Aggregate(text, RemoveLastOccurrence));
     }
 
@@ -104,9 +108,9 @@ internal static partial class ServerLimits
         return index >= 0 ? text.Remove(index, line.Length) : text;
     }
 
-    private static string LineOf(string[] setting) => $"{setting[0]} = '{setting[1]}'\n";
+    private static string FormatSettingLine(string[] setting) => $"{setting[0]} = '{setting[1]}'\n";
 
     /// <summary>Matches the note's last line, such as <c>ocf.limits = 'max_connections=200'</c>.</summary>
     [GeneratedRegex(@"^ocf\.limits = '((?<limit>\w+=\d+) ?)*'\n", RegexOptions.Multiline)]
-    private static partial Regex Note();
+    private static partial Regex NotePattern();
 }

@@ -26,47 +26,52 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
             "clients", "Networks whose clients may log in by password", Default: "", IsReloadable: true),
         WalParameter = new(
             "waldir", "The folder for the WAL, if it is not in the data directory", Default: "", IsUnique: true),
-        SettingsParameter = Reloadable("settings", "Lines of postgresql.conf for all copies"),
-        RulesParameter = Reloadable("pg_hba", "Lines of pg_hba.conf for all copies"),
-        StanzaParameter = Reloadable(DatabaseSettings.StanzaKey, "The stanza of pgBackRest that has WAL and backups"),
-        RestoreParameter = Reloadable(DatabaseSettings.RestoreKey, "Copies the file %f from the WAL archive to %p"),
-        BackupParameter = Reloadable(DatabaseSettings.BackupKey, "Unpacks the last base backup before %t into %d"),
-        SslParameter = Reloadable("sslmode", "How a copy checks another: require, verify-ca or verify-full"),
-        AuthorityParameter = Reloadable("sslrootcert", "The certificate of the authority for that check");
+        SettingsParameter = CreateReloadable("settings", "Lines of postgresql.conf for all copies"),
+        HbaRulesParameter = CreateReloadable("pg_hba", "Lines of pg_hba.conf for all copies"),
+        StanzaParameter =
+            CreateReloadable(DatabaseSettings.StanzaKey, "The stanza of pgBackRest that has WAL and backups"),
+        RestoreParameter =
+            CreateReloadable(DatabaseSettings.RestoreKey, "Copies the file %f from the WAL archive to %p"),
+        BackupParameter =
+            CreateReloadable(DatabaseSettings.BackupKey, "Unpacks the last base backup before %t into %d"),
+        SslParameter = CreateReloadable("sslmode", "How a copy checks another: require, verify-ca or verify-full"),
+        RootCertificateParameter = CreateReloadable("sslrootcert", "The certificate of the authority for that check");
 
     public static ResourceParameter[] Parameters =>
     [
         VersionParameter, ProgramsParameter, DataParameter, ConfigParameter, PortParameter, UserParameter,
-        SlotParameter, ClientsParameter, WalParameter, SettingsParameter, RulesParameter, StanzaParameter,
-        RestoreParameter, BackupParameter, SslParameter, AuthorityParameter,
+        SlotParameter, ClientsParameter, WalParameter, SettingsParameter, HbaRulesParameter, StanzaParameter,
+        RestoreParameter, BackupParameter, SslParameter, RootCertificateParameter,
     ];
 
     /// <summary>The major version; null if it is to be detected.</summary>
-    public int? Version => NumberOf(Read(
-        VersionParameter, text => text == "" || NumberOf(text) >= ServerPaths.OldestVersion,
+    public int? Version => ParseNumber(ReadValidated(
+        VersionParameter, text => text == "" || ParseNumber(text) >= ServerPaths.OldestVersion,
         $"a major version from {ServerPaths.OldestVersion} on"));
 
     /// <summary>The folder of PostgreSQL's executables; null if it is to be detected.</summary>
-    public string? Programs => PathOf(ProgramsParameter);
+    public string? Programs => ReadPath(ProgramsParameter);
 
     /// <summary>The data directory; null if it is to be detected.</summary>
-    public string? Data => PathOf(DataParameter);
+    public string? Data => ReadPath(DataParameter);
 
     /// <summary>The path of <c>postgresql.conf</c>; null if it is to be detected.</summary>
-    public string? Config => PathOf(ConfigParameter);
+    public string? Config => ReadPath(ConfigParameter);
 
-    public string Port => Read(PortParameter, text => NumberOf(text) is >= 1 and <= 65535, "a number from 1 to 65535");
+    public string Port =>
+        ReadValidated(PortParameter, text => ParseNumber(text) is >= 1 and <= 65535, "a number from 1 to 65535");
 
-    public string User => Read(UserParameter, Name().IsMatch, "the name of a user, such as postgres");
+    public string User => ReadValidated(UserParameter, NamePattern().IsMatch, "the name of a user, such as postgres");
 
-    public string SlotSize => Read(SlotParameter, Size().IsMatch, "a size in MB, GB or TB, such as 4GB");
+    public string SlotSize =>
+        ReadValidated(SlotParameter, SizePattern().IsMatch, "a size in MB, GB or TB, such as 4GB");
 
-    public string[] Clients => Split(Read(
+    public string[] Clients => Split(ReadValidated(
         ClientsParameter, text => Split(text).All(each => IPNetwork.TryParse(each, out _)),
         "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
 
     /// <summary>The folder for the WAL; null if the WAL is in the data directory.</summary>
-    public string? Wal => PathOf(WalParameter);
+    public string? Wal => ReadPath(WalParameter);
 
     public string Settings => valueOf(SettingsParameter);
 
@@ -74,31 +79,32 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     /// The lines for <c>pg_hba.conf</c>. Lines that are continued with a backslash are joined, because the agent
     /// appends a marker comment to each line, and a continued line cannot have one.
     /// </summary>
-    public string[] Rules
+    public string[] HbaRules
     {
         get
         {
-            var text = valueOf(RulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd();
+            var text = valueOf(HbaRulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd();
             return text == "" ? [] : text.Split('\n');
         }
     }
 
-    public string Stanza => Read(StanzaParameter, text => text == "" || Name().IsMatch(text), "a name, such as main");
+    public string Stanza =>
+        ReadValidated(StanzaParameter, text => text == "" || NamePattern().IsMatch(text), "a name, such as main");
 
-    public string RestoreCommand => Read(
+    public string RestoreCommand => ReadValidated(
         RestoreParameter, text => text == "" || (text.Contains("%f") && text.Contains("%p")),
         "a command with %f and %p, such as 'cp /archive/%f %p'");
 
-    public string BackupCommand => Read(
+    public string BackupCommand => ReadValidated(
         BackupParameter, text => text == "" || text.Contains("%d"),
         "a command with %d, such as 'tar -xf /archive/base.tar -C %d'");
 
-    public string SslMode => Read(
-        SslParameter, text => Authority is null ? text is "" or "require" : text is "verify-ca" or "verify-full",
+    public string SslMode => ReadValidated(
+        SslParameter, text => RootCertificate is null ? text is "" or "require" : text is "verify-ca" or "verify-full",
         "require, or together with 'sslrootcert' verify-ca or verify-full");
 
     /// <summary>The path of the certificate authority's certificate; null if there is none.</summary>
-    public string? Authority => PathOf(AuthorityParameter);
+    public string? RootCertificate => ReadPath(RootCertificateParameter);
 
     public bool AreValid
     {
@@ -106,7 +112,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         {
             try
             {
-                Check();
+                Validate();
                 return true;
             }
             catch (AgentException)
@@ -117,47 +123,48 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     }
 
     /// <summary>Throws an <c>AgentException</c> if any parameter is invalid.</summary>
-    public void Check()
+    public void Validate()
     {
         // Reading a property validates its parameter.
         _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
         _ = (Wal, Stanza, RestoreCommand, BackupCommand, SslMode);
-        if (ServerSettings.NamesIn(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } owned)
+        if (ServerSettings.ParseSettingNames(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } reservedName)
             throw new AgentException(
                 AgentError.NotConfigured,
-                $"the agent sets {owned} itself: remove it from 'settings'"
-                + (owned is "port" or "restore_command" ? ", and give the parameter of that name" : ""));
+                $"the agent sets {reservedName} itself: remove it from 'settings'"
+                + (reservedName is "port" or "restore_command" ? ", and give the parameter of that name" : ""));
     }
 
     /// <summary>Parses a non-negative integer; returns null for any other text.</summary>
-    public static int? NumberOf(string text) =>
+    public static int? ParseNumber(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static ResourceParameter Reloadable(string name, string meaning) =>
-        new(name, meaning, Default: "", IsReloadable: true);
+    private static ResourceParameter CreateReloadable(string name, string description) =>
+        new(name, description, Default: "", IsReloadable: true);
 
     private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns the normalized path; null if the parameter is not set.</summary>
-    private string? PathOf(ResourceParameter parameter)
+    private string? ReadPath(ResourceParameter parameter)
     {
-        var path = Read(parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path");
+        var path = ReadValidated(
+            parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path");
         return path == "" ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
     }
 
     /// <summary>Returns the text of a parameter, or throws if it is invalid.</summary>
-    /// <param name="right">Describes the valid values, for the error message.</param>
-    private string Read(ResourceParameter parameter, Func<string, bool> isRight, string right)
+    /// <param name="expectation">Describes the valid values, for the error message.</param>
+    private string ReadValidated(ResourceParameter parameter, Func<string, bool> isValid, string expectation)
     {
         var text = valueOf(parameter);
-        if (isRight(text)) return text;
-        throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {right}");
+        if (isValid(text)) return text;
+        throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {expectation}");
     }
 
     [GeneratedRegex(@"^[\w.-]{1,63}\z")]
-    private static partial Regex Name();
+    private static partial Regex NamePattern();
 
     /// <summary>Matches a positive size of up to six digits in MB or GB, or up to three in TB.</summary>
     [GeneratedRegex(@"^[1-9]([0-9]{0,5}[MG]|[0-9]{0,2}T)B\z")]
-    private static partial Regex Size();
+    private static partial Regex SizePattern();
 }

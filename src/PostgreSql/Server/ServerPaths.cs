@@ -41,7 +41,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public string PermitFile => InHome("next-version");
 
     /// <summary>The resource that has started this copy last; empty if none has.</summary>
-    public string Owner => ServerFiles.Peek(OwnerFile).Trim();
+    public string Owner => ServerFiles.ReadIfAccessible(OwnerFile).Trim();
 
     public bool HasData => File.Exists(InData("PG_VERSION"));
 
@@ -57,19 +57,19 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public static ServerPaths Find(CopyContext context, string root = "")
     {
         var options = context.Options;
-        var known = Layouts(root).Where(each => Matches(each.Version, options.Version))
+        var layouts = ListLayouts(root).Where(each => Matches(each.Version, options.Version))
             .OrderByDescending(each => each.Version).ToList();
-        if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
-        var data = options.Data ?? DataNamedIn(options.Config)
-            ?? DefaultData(known.ConvertAll(each => each.Paths), context.Resource);
+        if (options.Programs is { } programs) layouts.RemoveAll(each => each.Paths.Programs != programs);
+        var data = options.Data ?? ReadDataDirectory(options.Config)
+            ?? ChooseDefaultData(layouts.ConvertAll(each => each.Paths), context.Resource);
         // If the data directory has no version file, look for one in the agent's folder.
-        var version = VersionIn(data) ?? VersionIn(data + ".ocf");
-        var defaultValue = known.Find(each => each.Paths.Data == data).Paths;
+        var version = ReadVersionFile(data) ?? ReadVersionFile(data + ".ocf");
+        var owningLayout = layouts.Find(each => each.Paths.Data == data).Paths;
         // Prefer the layout that owns the data directory, then one of the data's version, then the newest.
-        programs = options.Programs ?? defaultValue?.Programs
-            ?? known.Find(each => Matches(each.Version, version)).Paths?.Programs
-            ?? known.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
-        var config = options.Config ?? KnownConfig(data) ?? DefaultConfig(data, root);
+        programs = options.Programs ?? owningLayout?.Programs
+            ?? layouts.Find(each => Matches(each.Version, version)).Paths?.Programs
+            ?? layouts.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
+        var config = options.Config ?? FindOriginalConfig(data) ?? FindDefaultConfig(data, root);
         return new ServerPaths(programs, data, config);
 
         static bool Matches(int layoutVersion, int? required) =>
@@ -82,51 +82,54 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// </summary>
     public void RememberConfig()
     {
-        if (Config == KnownConfig(Data) && Config != DefaultConfig(Data, root: ""))
+        if (Config == FindOriginalConfig(Data) && Config != FindDefaultConfig(Data, root: ""))
             ServerFiles.WriteIfChanged(InHome("config"), Config);
     }
 
     /// <summary>Returns the major version that <c>postgres --version</c> prints; null if it prints none.</summary>
-    public static int? VersionOf(ServerPrograms programs) =>
-        ServerOptions.NumberOf(MajorVersion().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
+    public static int? QueryProgramVersion(ServerPrograms programs) =>
+        ServerOptions.ParseNumber(MajorVersion().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
 
     /// <summary>Checks that the programs are installed and have a suitable version.</summary>
-    /// <param name="wanted">The required major version; null for any that the agent supports.</param>
+    /// <param name="requiredVersion">The required major version; null for any that the agent supports.</param>
     /// <returns>The major version of the programs.</returns>
-    public int CheckPrograms(int? wanted)
+    public int CheckPrograms(int? requiredVersion)
     {
-        if (ServerPrograms.Needed.FirstOrDefault(each => !File.Exists($"{Programs}/{each}")) is { } lacking)
+        if (ServerPrograms.RequiredPrograms
+            .FirstOrDefault(each => !File.Exists($"{Programs}/{each}")) is { } missingProgram)
             throw new AgentException(
-                AgentError.NotInstalled, $"{Programs} lacks {lacking}: install it, or correct 'bindir'");
-        var found = VersionOf(new ServerPrograms(this));
-        if (found is >= OldestVersion and { } version && (wanted is null || wanted == version)) return version;
+                AgentError.NotInstalled, $"{Programs} lacks {missingProgram}: install it, or correct 'bindir'");
+        var installedVersion = QueryProgramVersion(new ServerPrograms(this));
+        if (installedVersion is >= OldestVersion and { } version
+            && (requiredVersion is null || requiredVersion == version)) return version;
         throw new AgentException(
             AgentError.InvalidHere,
-            $"{Programs} has PostgreSQL {found}: install version "
-            + (wanted is null ? $"{OldestVersion} or later" : $"{wanted}"));
+            $"{Programs} has PostgreSQL {installedVersion}: install version "
+            + (requiredVersion is null ? $"{OldestVersion} or later" : $"{requiredVersion}"));
     }
 
     /// <summary>Returns the major version in the folder's <c>PG_VERSION</c> file; null if there is none.</summary>
-    public static int? VersionIn(string folder) =>
-        ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
+    public static int? ReadVersionFile(string folder) =>
+        ServerOptions.ParseNumber(ServerFiles.ReadIfAccessible($"{folder}/PG_VERSION").Trim());
 
     /// <summary>
     /// Chooses the default data directory. One that this resource already runs is preferred, so that installing a newer
     /// version does not switch the agent away from its data.
     /// </summary>
-    private static string DefaultData(List<ServerPaths> known, string resource)
+    private static string ChooseDefaultData(List<ServerPaths> layouts, string resource)
     {
-        if (known.Count == 0)
+        if (layouts.Count == 0)
             throw new AgentException(
                 AgentError.NotInstalled, "PostgreSQL is in no usual place: install it, or set 'bindir' and 'pgdata'");
-        var lastStarted = known.Where(each => each.Owner != "" && each.Owner == resource)
+        var lastStarted = layouts.Where(each => each.Owner != "" && each.Owner == resource)
             .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile));
         if (lastStarted is not null) return lastStarted.Data;
-        var used = known.FindAll(each => each.HasData);
-        if (used is [var one, var other, ..])
+        var layoutsWithData = layouts.FindAll(each => each.HasData);
+        if (layoutsWithData is [var first, var second, ..])
             throw new AgentException(
-                AgentError.InvalidHere, $"{one.Data} and {other.Data} both have a database: set 'version' or 'pgdata'");
-        return used.FirstOrDefault(known[0]).Data;
+                AgentError.InvalidHere,
+                $"{first.Data} and {second.Data} both have a database: set 'version' or 'pgdata'");
+        return layoutsWithData.FirstOrDefault(layouts[0]).Data;
     }
 
     /// <summary>
@@ -134,13 +137,13 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because
     /// a stop must find its server.
     /// </summary>
-    private static IEnumerable<(int Version, ServerPaths Paths)> Layouts(string root)
+    private static IEnumerable<(int Version, ServerPaths Paths)> ListLayouts(string root)
     {
         string[] parents = ["/usr/lib/postgresql", "/var/lib/postgresql", "/var/lib/pgsql"];
-        var versionFolders = parents.SelectMany(each => Folders(root + each, "*"))
-            .Concat(Folders($"{root}/usr", "pgsql-*"));
+        var versionFolders = parents.SelectMany(each => ListFolders(root + each, "*"))
+            .Concat(ListFolders($"{root}/usr", "pgsql-*"));
         // Each folder's name ends with the version, as in /usr/lib/postgresql/16 and /usr/pgsql-16.
-        var versions = versionFolders.Select(each => ServerOptions.NumberOf(each.Split('/', '-')[^1]))
+        var versions = versionFolders.Select(each => ServerOptions.ParseNumber(each.Split('/', '-')[^1]))
             .OfType<int>().Distinct();
         return versions.SelectMany(version => new (int Version, ServerPaths Paths)[]
             {
@@ -150,20 +153,21 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .Append((Version: AnyVersion, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", Config: "")))
             .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.Owner != "");
 
-        string DebianData(int version) => DataNamedIn($"{root}/etc/postgresql/{version}/main/postgresql.conf")
+        string DebianData(int version) => ReadDataDirectory($"{root}/etc/postgresql/{version}/main/postgresql.conf")
             ?? $"{root}/var/lib/postgresql/{version}/main";
     }
 
-    private static string[] Folders(string parent, string pattern) =>
+    private static string[] ListFolders(string parent, string pattern) =>
         Directory.Exists(parent) ? Directory.GetDirectories(parent, pattern, new EnumerationOptions()) : [];
 
     /// <summary>
     /// Returns the configuration file with which the server ran before the agent adopted it; null if that is unknown.
     /// </summary>
-    private static string? KnownConfig(string data)
+    private static string? FindOriginalConfig(string data)
     {
         var paths = new ServerPaths(Programs: "", data, Config: "");
-        var config = paths.Owner == "" ? LastStartedWith(data) : ServerFiles.Peek(paths.InHome("config"));
+        var config =
+            paths.Owner == "" ? FindConfigOfLastStart(data) : ServerFiles.ReadIfAccessible(paths.InHome("config"));
         return File.Exists(config) ? config : null;
     }
 
@@ -171,16 +175,16 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// Returns the configuration file of the last start, from the arguments in <c>postmaster.opts</c>. Returns null if
     /// the data was moved or copied since, because they then name the configuration of another folder.
     /// </summary>
-    private static string? LastStartedWith(string data)
+    private static string? FindConfigOfLastStart(string data)
     {
-        var arguments = ServerFiles.Peek($"{data}/postmaster.opts");
+        var arguments = ServerFiles.ReadIfAccessible($"{data}/postmaster.opts");
         var folder = Path.TrimEndingDirectorySeparator(FolderArgument().Match(arguments).Groups[1].Value);
-        var config = ConfigArgument().Match(arguments) is { Success: true } given
-            ? given.Groups[1].Value
+        var config = ConfigArgument().Match(arguments) is { Success: true } match
+            ? match.Groups[1].Value
             : $"{folder}/postgresql.conf";
         var isGeneratedByAgent = config.Contains(".ocf/");
         if (isGeneratedByAgent) return null;
-        var configuredData = DataNamedIn(config) ?? folder;
+        var configuredData = ReadDataDirectory(config) ?? folder;
         return configuredData == data ? config : null;
     }
 
@@ -188,29 +192,33 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// Returns Debian's configuration file for that data directory, or else the file inside the directory. Release
     /// 0.4.0 did not follow includes, so a copy that it started with the file in the data directory keeps that file.
     /// </summary>
-    private static string DefaultConfig(string data, string root)
+    private static string FindDefaultConfig(string data, string root)
     {
-        var own = $"{data}/postgresql.conf";
-        var isSettled = File.Exists(own) && new ServerPaths(Programs: "", data, own).Owner != "";
-        return Folders($"{root}/etc/postgresql", "*").SelectMany(each => Folders(each, "*"))
+        var configInData = $"{data}/postgresql.conf";
+        var wasStartedByAgent =
+            File.Exists(configInData) && new ServerPaths(Programs: "", data, configInData).Owner != "";
+        return ListFolders($"{root}/etc/postgresql", "*").SelectMany(each => ListFolders(each, "*"))
             .Select(each => $"{each}/postgresql.conf")
-            .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);
+            .FirstOrDefault(each => (wasStartedByAgent
+                ? ReadDataDirectoryWithoutIncludes(each)
+                : ReadDataDirectory(each)) == data, configInData);
     }
 
     /// <summary>
     /// Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute
     /// one.
     /// </summary>
-    private static string? DataNamedIn(string? config) =>
-        config is null ? null : DataIn(ConfigurationText.Read(config));
+    private static string? ReadDataDirectory(string? config) =>
+        config is null ? null : GetDataDirectory(ConfigurationText.Read(config));
 
-    /// <summary>Like <see cref="DataNamedIn"/>, but does not follow includes.</summary>
-    private static string? DataNamedAtTopOf(string config) =>
-        DataIn([.. ConfigurationText.Parse(ServerFiles.Peek(config))]);
+    /// <summary>Like <see cref="ReadDataDirectory"/>, but does not follow includes.</summary>
+    private static string? ReadDataDirectoryWithoutIncludes(string config) =>
+        GetDataDirectory([.. ConfigurationText.Parse(ServerFiles.ReadIfAccessible(config))]);
 
-    private static string? DataIn(List<Assignment> settings) => settings.ValueOf("data_directory") is ['/', ..] data
-        ? Path.TrimEndingDirectorySeparator(data)
-        : null;
+    private static string? GetDataDirectory(List<Assignment> settings) =>
+        settings.ValueOf("data_directory") is ['/', ..] data
+            ? Path.TrimEndingDirectorySeparator(data)
+            : null;
 
     /// <summary>Captures the 16 of <c>postgres (PostgreSQL) 16.4</c>.</summary>
     [GeneratedRegex(@"\) (\d+)")]

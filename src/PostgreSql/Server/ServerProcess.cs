@@ -21,23 +21,23 @@ internal sealed partial record ServerProcess(int Id)
     {
         get
         {
-            var parts = Title().Match(Read("cmdline")).Groups;
+            var parts = TitlePattern().Match(ReadProcFile("cmdline")).Groups;
             // Only the titles of sessions and WAL senders name a client.
             var isSession = parts["client"].Success && parts["kind"].Value != Sender;
             return isSession ? "" : parts["kind"].Value;
         }
     }
 
-    public string[] Arguments => Read("cmdline").TrimEnd('\0').Split('\0');
+    public string[] Arguments => ReadProcFile("cmdline").TrimEnd('\0').Split('\0');
 
     /// <summary>Whether the process is running or waiting for a disk.</summary>
-    public bool IsBusy => Field("State") is ['R' or 'D', ..];
+    public bool IsBusy => ReadStatusField("State") is ['R' or 'D', ..];
 
     /// <summary>The I/O counters of the process, which change whenever it reads or writes.</summary>
-    public string Traffic => Read("io");
+    public string IoCounters => ReadProcFile("io");
 
     /// <summary>Whether the process is stopped by a signal or a debugger.</summary>
-    public bool IsStopped => Field("State") is ['T' or 't', ..];
+    public bool IsStopped => ReadStatusField("State") is ['T' or 't', ..];
 
     /// <summary>Whether SIGKILL is pending, so that the process ends as soon as its system call returns.</summary>
     public bool IsKilled
@@ -45,7 +45,7 @@ internal sealed partial record ServerProcess(int Id)
         get
         {
             // ShdPnd is a hexadecimal mask of the pending signals, in which signal n has bit n - 1.
-            var pendingSignals = WalText.Hex(Field("ShdPnd"));
+            var pendingSignals = WalText.ParseHex(ReadStatusField("ShdPnd"));
             var killBit = 1UL << (ProcessEntry.Kill - 1);
             return (pendingSignals & killBit) != 0;
         }
@@ -57,23 +57,23 @@ internal sealed partial record ServerProcess(int Id)
     /// </summary>
     public bool IsOutOfWal => IsAsleep && FindOpenSegment() is null && IsAsleep;
 
-    private bool IsAsleep => Field("State") is ['S', ..];
+    private bool IsAsleep => ReadStatusField("State") is ['S', ..];
 
     /// <summary>How often the process has gone to sleep since it started.</summary>
-    private long Sleeps => long.TryParse(Field("voluntary_ctxt_switches"), out var count) ? count : 0;
+    private long SleepCount => long.TryParse(ReadStatusField("voluntary_ctxt_switches"), out var count) ? count : 0;
 
     /// <summary>The children of a postmaster, by their <see cref="Kind"/>.</summary>
-    public static ILookup<string, ServerProcess> Below(int postmaster) => ProcessEntry.All()
+    public static ILookup<string, ServerProcess> GetChildren(int postmaster) => ProcessEntry.ListAll()
         .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
         .ToLookup(each => each.Kind);
 
     /// <summary>
     /// Returns the data directory of each keeper process of that resource on this machine, by process id.
     /// </summary>
-    public static Dictionary<int, string> KeepersOf(string resource)
+    public static Dictionary<int, string> FindKeepers(string resource)
     {
         Dictionary<int, string> keepers = [];
-        foreach (var process in ProcessEntry.All())
+        foreach (var process in ProcessEntry.ListAll())
             if (new ServerProcess(process.Id).Arguments is [_, KeeperArgument, var owner, var data]
                 && owner == resource)
                 keepers[process.Id] = data;
@@ -88,13 +88,13 @@ internal sealed partial record ServerProcess(int Id)
     /// to sleep twice: it reports the event before it sleeps, so the first sleep may still belong to that event.
     /// </summary>
     /// <returns>False if the process could not be signalled, or did not go to sleep again in time.</returns>
-    public bool HasLooped()
+    public bool TryForceMainLoopPass()
     {
-        var before = Sleeps;
+        var before = SleepCount;
         return WakeUntil(before + 1) && WakeUntil(before + 2);
 
-        bool WakeUntil(long sleeps) =>
-            Signal(Postmaster.Reload) && Postmaster.WaitFor(() => Sleeps >= sleeps, WakeTimeout);
+        bool WakeUntil(long targetSleepCount) =>
+            Signal(Postmaster.Reload) && Postmaster.WaitFor(() => SleepCount >= targetSleepCount, WakeTimeout);
     }
 
     /// <summary>
@@ -117,25 +117,25 @@ internal sealed partial record ServerProcess(int Id)
         try
         {
             return [.. new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
-                .Select(each => (ServerOptions.NumberOf(each.Name) ?? 0, each.LinkTarget ?? ""))];
+                .Select(each => (ServerOptions.ParseNumber(each.Name) ?? 0, each.LinkTarget ?? ""))];
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return null;
         }
     }
 
     /// <summary>Returns the value of a field of <c>/proc/PID/status</c>; empty if it is missing.</summary>
-    private string Field(string name) =>
-        Read("status").Split($"\n{name}:") is [_, var rest] ? rest.Split('\n', 2)[0].Trim() : "";
+    private string ReadStatusField(string name) =>
+        ReadProcFile("status").Split($"\n{name}:") is [_, var rest] ? rest.Split('\n', 2)[0].Trim() : "";
 
-    private string Read(string file)
+    private string ReadProcFile(string file)
     {
         try
         {
             return File.ReadAllText($"/proc/{Id}/{file}");
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return "";
         }
@@ -143,5 +143,5 @@ internal sealed partial record ServerProcess(int Id)
 
     /// <summary>Matches a process title such as <c>postgres: 15/main: walreceiver streaming 0/3000148</c>.</summary>
     [GeneratedRegex(@"^postgres: (.*: )?(?<kind>\w+)(?<client>.*(\[local\]|\(\d+\)))?")]
-    private static partial Regex Title();
+    private static partial Regex TitlePattern();
 }

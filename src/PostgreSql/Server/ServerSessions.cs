@@ -11,8 +11,8 @@ namespace Ocf.PostgreSql;
 /// </param>
 internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
 {
-    private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(5), RetryPause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(3), LoginTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5), RetryInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3), LoginTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _sinceProbe = new();
     private SqlSession? _session;
@@ -25,14 +25,14 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     private long? _silentSince;
 
     /// <summary>Why the server admits no new session; empty if no refusal is known.</summary>
-    public string Refusal => _probe is { IsCompleted: false } && _sinceProbe.Elapsed > SlowAnswer
+    public string RefusalReason => _probe is { IsCompleted: false } && _sinceProbe.Elapsed > ShortTimeout
         ? "a login hangs, as when a catalog is locked"
         : _lastRefusal;
 
-    public bool IsOpen => _session is not null && Refusal == "";
+    public bool IsOpen => _session is not null && RefusalReason == "";
 
     /// <summary>Whether at most <c>margin</c> connections are left for unprivileged roles.</summary>
-    public static bool AreUsedUp(Func<string, List<string[]>> query, int margin) => query($"""
+    public static bool AreConnectionsExhausted(Func<string, List<string[]>> query, int margin) => query($"""
         select count(*) + {margin} >= current_setting('max_connections')::int
             - current_setting('superuser_reserved_connections')::int
             - coalesce(current_setting('reserved_connections', true)::int, 0)
@@ -57,7 +57,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         }
 
         if (_probe is not null) return;
-        var interval = IsOpen ? ProbePause : RetryPause;
+        var interval = IsOpen ? ProbeInterval : RetryInterval;
         if (_sinceProbe.IsRunning && _sinceProbe.Elapsed < interval) return;
         _sinceProbe.Restart();
         _probe = Background.Run(PingAndConnect);
@@ -101,7 +101,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     /// <summary>
     /// Runs a query with a short timeout. Used on a standby, whose keeper must stay ready to answer an election.
     /// </summary>
-    public List<string[]> QueryBriefly(string statements) => Query(statements, SlowAnswer);
+    public List<string[]> QueryWithShortTimeout(string statements) => Query(statements, ShortTimeout);
 
     /// <summary>Runs a query with a short timeout, but never opens a session.</summary>
     /// <returns>The rows; null if there is no session, or the query fails or times out.</returns>
@@ -109,7 +109,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     {
         try
         {
-            return _session is null ? null : QueryBriefly(statements);
+            return _session is null ? null : QueryWithShortTimeout(statements);
         }
         catch (IOException)
         {
@@ -124,7 +124,8 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         Close();
         // A probe that is still running may yet open a session, which must be closed too.
         _ = _probe?.ContinueWith(
-            late => late.Result.Dispose(), CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion,
+            lateProbe => lateProbe.Result.Dispose(), CancellationToken.None,
+            TaskContinuationOptions.OnlyOnRanToCompletion,
             TaskScheduler.Default);
         _probe = null;
         _lastRefusal = "";
@@ -140,12 +141,12 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
 
     private SqlSession PingAndConnect()
     {
-        var since = _silentSince ??= Stopwatch.GetTimestamp();
+        var silentSince = _silentSince ??= Stopwatch.GetTimestamp();
         try
         {
             SqlSession.Ping(postmaster.Socket, LoginTimeout);
         }
-        catch (IOException fault) when (Stopwatch.GetElapsedTime(since) >= ManagedServer.Timeout)
+        catch (IOException fault) when (Stopwatch.GetElapsedTime(silentSince) >= ManagedServer.Timeout)
         {
             throw new ServerEnded(fault.Message);
         }

@@ -11,8 +11,8 @@ namespace Ocf.PostgreSql;
 /// Generates the configuration file that the server starts with: first the agent's defaults, then an include of the
 /// operator's unchanged <c>postgresql.conf</c>, then the settings that replication depends on.
 /// </summary>
-/// <param name="Included">
-/// The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.
+/// <param name="IncludedFile">
+/// The operator's configuration file to include; see <see cref="OperatorSettings.UsableFile"/>.
 /// </param>
 /// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
 /// <param name="Rule">
@@ -21,7 +21,8 @@ namespace Ocf.PostgreSql;
 /// </param>
 /// <param name="MayRecycle">False turns <c>wal_recycle</c> off; see <see cref="ArchiveQueue.IsEmpty"/>.</param>
 internal sealed partial record ServerSettings(
-    NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule, bool MayRecycle = true)
+    NodeId Self, string Port, string SlotSize, string IncludedFile, string Upstream, SyncRule Rule,
+    bool MayRecycle = true)
 {
     /// <summary>
     /// The name of a setting that gets a new value each time the file is written. Its value in the server shows which
@@ -43,16 +44,16 @@ internal sealed partial record ServerSettings(
     /// agent starts each server as a standby, and they would make it stop short of its acknowledged WAL, promote
     /// itself, or clean up the archive.
     /// </summary>
-    private static readonly string[] Emptied =
+    private static readonly string[] ClearedSettings =
     [
         "recovery_target", "recovery_target_lsn", "recovery_target_name", "recovery_target_time", "recovery_target_xid",
         "restore_command", "archive_cleanup_command",
     ];
 
     /// <summary>
-    /// Settings whose values the agent chooses. <see cref="Write"/> overrides these and <see cref="Emptied"/>.
+    /// Settings whose values the agent chooses. <see cref="Write"/> overrides these and <see cref="ClearedSettings"/>.
     /// </summary>
-    private static readonly string[] Chosen =
+    private static readonly string[] ManagedSettings =
     [
         "data_directory", "port", "hot_standby", "wal_log_hints", "fsync", "full_page_writes", "restart_after_crash",
         "max_slot_wal_keep_size", "ignore_invalid_pages", "recovery_min_apply_delay", "recovery_target_timeline",
@@ -61,7 +62,7 @@ internal sealed partial record ServerSettings(
     ];
 
     /// <summary>The text of <see cref="OperatorSettings.Common"/>, so that a change of it causes a reload.</summary>
-    public string Common { get; init; } = "";
+    public string CommonSettings { get; init; } = "";
 
     /// <summary>
     /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of
@@ -81,27 +82,27 @@ internal sealed partial record ServerSettings(
     /// commits wait.
     /// </summary>
     public string StandbyNames => Rule.IsAlone ? ""
-        : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
+        : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(GetApplicationName).DefaultIfEmpty("ocf_nobody"))})";
 
-    public static string FileOf(ServerPaths paths) => paths.InHome("postgresql.conf");
+    public static string GetFilePath(ServerPaths paths) => paths.InHome("postgresql.conf");
 
     /// <summary>Whether the agent controls that setting, so that the operator may not set it.</summary>
-    public static bool IsOwned(string name) => Chosen.Contains(name) || Emptied.Contains(name);
+    public static bool IsOwned(string name) => ManagedSettings.Contains(name) || ClearedSettings.Contains(name);
 
     /// <summary>The names that the lines of a configuration file set, in lower case.</summary>
-    public static IEnumerable<string> NamesIn(string text) =>
+    public static IEnumerable<string> ParseSettingNames(string text) =>
         SettingName().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
 
-    public static string SlotOf(NodeId node) => $"ocf_{node.Index}";
+    public static string GetSlotName(NodeId node) => $"ocf_{node.Index}";
 
     /// <summary>The <c>application_name</c> of a standby.</summary>
-    public static string NameOf(CopyName copy) => $"ocf_{copy.Node.Index}_{copy.Id:x16}";
+    public static string GetApplicationName(CopyName copy) => $"ocf_{copy.Node.Index}_{copy.Id:x16}";
 
     /// <summary>The inverse of <c>NameOf</c>. Returns null for any other name.</summary>
-    public static CopyName? CopyNamed(string name)
+    public static CopyName? ParseApplicationName(string name)
     {
         if (name.Split('_') is not ["ocf", var node, var id]) return null;
-        if (ServerOptions.NumberOf(node) is not { } index || index >= NodeSet.Capacity) return null;
+        if (ServerOptions.ParseNumber(node) is not { } index || index >= NodeSet.Capacity) return null;
         return ulong.TryParse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number)
             ? new CopyName(new NodeId((byte)index), number)
             : null;
@@ -112,22 +113,22 @@ internal sealed partial record ServerSettings(
     {
         var owned = ListOwnedSettings(paths, stamp);
         CommentOutOverrides(paths, owned.Select(each => each.Name));
-        var failoverSlotLines = Successors is { } nodes && ServerPaths.VersionIn(paths.Data) >= 17
+        var failoverSlotLines = Successors is { } nodes && ServerPaths.ReadVersionFile(paths.Data) >= 17
             ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
-                + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(SlotOf))}'"
+                + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(GetSlotName))}'"
             : "";
         string[] lines =
         [
             "# Ocf rewrites this file. Put your settings into the one that it includes.",
             Defaults,
             failoverSlotLines,
-            $"include {Quote(Included)}",
+            $"include {Quote(IncludedFile)}",
             .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
             HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
             // Without an upstream, an election may be waiting for the replay, so no query may delay the replay.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
         ];
-        TemporaryFile.Replace(FileOf(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+        TemporaryFile.Replace(GetFilePath(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
     }
 
     /// <summary>Returns the settings that override the operator's, with their values.</summary>
@@ -138,12 +139,13 @@ internal sealed partial record ServerSettings(
             ("data_directory", paths.Data), ("port", Port), ("hot_standby", "on"), ("wal_log_hints", "on"),
             ("fsync", "on"), ("full_page_writes", "on"), ("restart_after_crash", "off"),
             ("max_slot_wal_keep_size", SlotSize), ("ignore_invalid_pages", "off"), ("recovery_min_apply_delay", "0"),
-            ("recovery_target_timeline", "latest"), ("primary_conninfo", Upstream), ("primary_slot_name", SlotOf(Self)),
+            ("recovery_target_timeline", "latest"), ("primary_conninfo", Upstream),
+            ("primary_slot_name", GetSlotName(Self)),
             ("synchronous_standby_names", StandbyNames), ("wal_receiver_status_interval", "1s"), (Stamp, stamp),
         ];
-        owned.AddRange(Emptied.Select(name => (name, "")));
+        owned.AddRange(ClearedSettings.Select(name => (name, "")));
         // PostgreSQL 16 removed this setting.
-        if (ServerPaths.VersionIn(paths.Data) < 16) owned.Add(("promote_trigger_file", ""));
+        if (ServerPaths.ReadVersionFile(paths.Data) < 16) owned.Add(("promote_trigger_file", ""));
         if (!MayRecycle) owned.Add(("wal_recycle", "off"));
         return owned;
     }

@@ -11,25 +11,27 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// <summary>
     /// SQL lists of values: the spellings of "on", and the <c>synchronous_commit</c> values that lose no commit.
     /// </summary>
-    private const string On = "'on', 'true', 'yes', '1'", Safe = $"({On}, 'remote_apply')";
+    private const string OnValues = "'on', 'true', 'yes', '1'", SafeCommitValues = $"({OnValues}, 'remote_apply')";
 
     /// <summary>Joins all warnings, so that one that an operator tolerates does not hide the next.</summary>
-    public static string Join(params string?[] faults) =>
-        string.Join("; ", faults.Where(each => !string.IsNullOrEmpty(each)));
+    public static string Join(params string?[] warnings) =>
+        string.Join("; ", warnings.Where(each => !string.IsNullOrEmpty(each)));
 
     public string Find() => Join(
-        WrongRule(), ReadOnly(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits(), ChangedCollation());
+        CheckHbaRules(), CheckReadOnly(), CheckConnections(), CheckIdleSlots(), CheckWalSenders(),
+        CheckSynchronousCommit(), CheckCollation());
 
     /// <summary>
     /// Builds a subquery for a setting's value in the configuration files. The agent cannot use the session's value,
     /// because its own session overrides the setting.
     /// </summary>
-    private static string InFiles(string name) =>
+    private static string BuildFileValueSubquery(string name) =>
         $"(select lower(setting) as value from pg_file_settings where lower(name) = '{name}' order by seqno desc "
         + "limit 1) last";
 
-    private string? ReadOnly() =>
-        query($"select from {InFiles("default_transaction_read_only")} where value in ({On})") is [_]
+    private string? CheckReadOnly() =>
+        query($"select from {BuildFileValueSubquery("default_transaction_read_only")} where value in ({OnValues})")
+            is [_]
             ? "default_transaction_read_only is on, so as the primary it refuses writes: turn that off"
             : null;
 
@@ -37,21 +39,23 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// Warns of a <c>synchronous_commit</c> that can lose commits. The settings of databases and roles are the same on
     /// all copies, so only the primary reports those.
     /// </summary>
-    private string? WeakCommits()
+    private string? CheckSynchronousCommit()
     {
         if (context.Settings.Mode == ReplicationMode.Async) return null;
-        var found = query($"select value, '' from {InFiles("synchronous_commit")} where value not in {Safe}");
-        if (found is [] && isPrimary)
-            found = query($"""
+        var rows =
+            query(
+                $"select value, '' from {BuildFileValueSubquery("synchronous_commit")} where value not in {SafeCommitValues}");
+        if (rows is [] && isPrimary)
+            rows = query($"""
                 select lower(option_value), concat(' for the role ' || rolname, ' in the database ' || datname)
                 from pg_db_role_setting cross join pg_options_to_table(setconfig)
                     left join pg_authid role on role.oid = setrole left join pg_database db on db.oid = setdatabase
-                where lower(option_name) = 'synchronous_commit' and lower(option_value) not in {Safe}
+                where lower(option_name) = 'synchronous_commit' and lower(option_value) not in {SafeCommitValues}
                     and rolname is distinct from '{ReplicationLogin.Role}'
                 order by 2 limit 1
                 """);
-        return found is [[var value, var place]]
-            ? $"synchronous_commit is {value}{place}, so a failover can lose commits: set it to on, or use "
+        return rows is [[var value, var scope]]
+            ? $"synchronous_commit is {value}{scope}, so a failover can lose commits: set it to on, or use "
                 + "'replication: async'"
             : null;
     }
@@ -60,7 +64,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// Warns of a changed collation version. Another version of ICU or the C library may sort text differently than the
     /// indexes do.
     /// </summary>
-    private string? ChangedCollation()
+    private string? CheckCollation()
     {
         if (!isPrimary) return null;
         var rows = query("""
@@ -73,7 +77,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
             + "run ALTER DATABASE with REFRESH COLLATION VERSION";
     }
 
-    private string? WrongRule()
+    private string? CheckHbaRules()
     {
         var rows =
             query("select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1");
@@ -85,7 +89,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// Warns of an idle slot that retains WAL on a standby. A former primary keeps the slots of consumers that have
     /// moved to the new one.
     /// </summary>
-    private string? IdleSlot()
+    private string? CheckIdleSlots()
     {
         if (isPrimary) return null;
         var rows = query("""
@@ -100,11 +104,11 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// <summary>
     /// Warns of WAL sender settings that do not suit the cluster. Making a new copy needs two WAL senders.
     /// </summary>
-    private string? UnfitSetting()
+    private string? CheckWalSenders()
     {
         var needed = 2 * (context.Nodes.Length - 1);
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
-        if (ServerOptions.NumberOf(row[0]) < needed)
+        if (ServerOptions.ParseNumber(row[0]) < needed)
             return $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart";
         var isTimeoutDisabled = row[1] == "0";
         return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && needed > 0
@@ -112,7 +116,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
             : null;
     }
 
-    private string? FullConnections() => ServerSessions.AreUsedUp(query, margin: 0)
+    private string? CheckConnections() => ServerSessions.AreConnectionsExhausted(query, margin: 0)
         ? "all connections are in use, so it refuses clients: end sessions, or raise max_connections"
         : null;
 }

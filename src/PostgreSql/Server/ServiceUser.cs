@@ -19,29 +19,29 @@ internal sealed partial class ServiceUser : IDisposable
     /// <summary>Tells <c>setresuid</c> to leave an id as it is.</summary>
     private const uint Unchanged = uint.MaxValue;
 
-    private readonly uint _caller = Libc.EffectiveUser();
-    private readonly uint _id;
+    private readonly uint _originalUserId = Libc.EffectiveUser();
+    private readonly uint _serviceUserId;
 
-    private ServiceUser(uint id) => _id = id;
+    private ServiceUser(uint id) => _serviceUserId = id;
 
     /// <summary>Switches the process to the named user. Disposing the result switches back.</summary>
-    public static ServiceUser Become(string name)
+    public static ServiceUser SwitchTo(string name)
     {
-        const int idAt = 16, groupAt = 20; // The offsets of pw_uid and pw_gid in struct passwd.
-        const uint ownerOnly = 0b000_111_111;
+        const int userIdOffset = 16, groupIdOffset = 20; // The offsets of pw_uid and pw_gid in struct passwd.
+        const uint ownerOnlyMask = 0b000_111_111;
         var entry = Libc.FindUser(name);
         if (entry == 0)
             throw new AgentException(
                 AgentError.NotInstalled, $"there is no user '{name}': correct 'user', or install PostgreSQL");
-        var id = unchecked((uint)Marshal.ReadInt32(entry, idAt));
-        var group = unchecked((uint)Marshal.ReadInt32(entry, groupAt));
+        var id = unchecked((uint)Marshal.ReadInt32(entry, userIdOffset));
+        var group = unchecked((uint)Marshal.ReadInt32(entry, groupIdOffset));
         if (id == 0) throw new AgentException(AgentError.NotConfigured, "'user' is root, which PostgreSQL refuses");
         var user = new ServiceUser(id);
-        _ = SetMask(ownerOnly);
+        _ = SetUmask(ownerOnlyMask);
         Environment.CurrentDirectory = "/";
-        if (user._caller == id) return user;
+        if (user._originalUserId == id) return user;
         var hasSwitched =
-            JoinGroups(name, group) == 0 && SetGroups(group, group, group) == 0 && SetUsers(id, id, saved: 0) == 0;
+            InitGroups(name, group) == 0 && SetGroupIds(group, group, group) == 0 && SetUserIds(id, id, saved: 0) == 0;
         if (!hasSwitched)
             throw new AgentException(
                 AgentError.NoPermission, $"the agent cannot become '{name}': run the node as root, or as that user");
@@ -54,13 +54,13 @@ internal sealed partial class ServiceUser : IDisposable
     /// </summary>
     public Task<ITransport> DialAsync(string path, CancellationToken cancellation)
     {
-        const int unix = 1, stream = 1;
+        const int unixFamily = 1, streamType = 1;
         cancellation.ThrowIfCancellationRequested();
         var address = new UnixDomainSocketEndPoint(path).Serialize();
-        var socket = OpenSocket(unix, stream | Libc.NonBlocking | Libc.CloseOnExec, protocol: 0);
-        SwitchThread(_caller);
+        var socket = OpenSocket(unixFamily, streamType | Libc.NonBlocking | Libc.CloseOnExec, protocol: 0);
+        SetThreadUser(_originalUserId);
         var result = Connect(socket, address.Buffer.Span, address.Size);
-        SwitchThread(_id);
+        SetThreadUser(_serviceUserId);
         // Clearing the status flags makes the connected socket blocking.
         var isConnected = result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, flags: 0) == 0;
         if (isConnected)
@@ -69,12 +69,12 @@ internal sealed partial class ServiceUser : IDisposable
         return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: no node answers there"));
     }
 
-    public void Dispose() => _ = SetUsers(_caller, _caller, _caller);
+    public void Dispose() => _ = SetUserIds(_originalUserId, _originalUserId, _originalUserId);
 
     /// <summary>
     /// Sets the effective user of this thread by a raw system call. The C library's function would change all threads.
     /// </summary>
-    private static void SwitchThread(uint effective)
+    private static void SetThreadUser(uint effective)
     {
         // The number of the system call on x86-64, or else on ARM64.
         var setresuid = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 117 : 147;
@@ -92,14 +92,14 @@ internal sealed partial class ServiceUser : IDisposable
     private static partial int Connect(int socket, ReadOnlySpan<byte> address, int length);
 
     [LibraryImport("libc", EntryPoint = "setresuid")]
-    private static partial int SetUsers(uint real, uint effective, uint saved);
+    private static partial int SetUserIds(uint real, uint effective, uint saved);
 
     [LibraryImport("libc", EntryPoint = "setresgid")]
-    private static partial int SetGroups(uint real, uint effective, uint saved);
+    private static partial int SetGroupIds(uint real, uint effective, uint saved);
 
     [LibraryImport("libc", EntryPoint = "initgroups", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int JoinGroups(string user, uint group);
+    private static partial int InitGroups(string user, uint group);
 
     [LibraryImport("libc", EntryPoint = "umask")]
-    private static partial uint SetMask(uint mask);
+    private static partial uint SetUmask(uint mask);
 }

@@ -9,10 +9,10 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class SettingsSurvey
 {
-    private const string Rules = "pg_hba.conf";
+    private const string HbaRulesKey = "pg_hba.conf";
 
     /// <summary>Settings that are specific to a node, and are not compared between copies.</summary>
-    private static readonly string[] OfNode =
+    private static readonly string[] NodeSpecificSettings =
         ["listen_addresses", "cluster_name", "hba_file", "ident_file", "external_pid_file"];
 
     /// <summary>
@@ -25,10 +25,10 @@ internal sealed class SettingsSurvey
     /// </param>
     public SettingsSurvey(Func<string, List<string[]>> query, ServerPaths paths, string commonFile)
     {
-        var noted = ServerLimits.Noted(paths);
+        var notedLimits = ServerLimits.ReadNotedLimits(paths);
         // The name, value and file of each configuration line, except the limits that the agent has recorded itself.
         var lines = query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
-            .FindAll(row => row[2] != paths.AutoConfig || !noted.Contains($"{row[0]}={row[1]}"));
+            .FindAll(row => row[2] != paths.AutoConfig || !notedLimits.Contains($"{row[0]}={row[1]}"));
         var limits = ServerLimits.Read(query, lines).ToList();
         // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a
         // value other than the default.
@@ -39,27 +39,27 @@ internal sealed class SettingsSurvey
             """).FindAll(row => !ServerSettings.IsOwned(row[0]) && !limits.Exists(each => each.Name == row[0]));
         var pendingSettings = rows.Where(row => row[2] == "t").Select(row => row[0]);
         var pendingLimits = limits.Where(each => each.Running != each.Wanted).Select(each => each.Name);
-        Pending = [.. pendingSettings.Concat(pendingLimits).Order(StringComparer.Ordinal)];
+        PendingRestart = [.. pendingSettings.Concat(pendingLimits).Order(StringComparer.Ordinal)];
         LowersLimits = limits.Exists(each => each.Running > each.Wanted);
-        Overridden = FindOverriddenSetting(lines, commonFile, paths);
+        OverriddenSetting = FindOverriddenSetting(lines, commonFile, paths);
 
-        foreach (var row in rows.Where(row => row[3] == "t" && !OfNode.Contains(row[0])))
+        foreach (var row in rows.Where(row => row[3] == "t" && !NodeSpecificSettings.Contains(row[0])))
             _values[row[0]] = Hash(row[1]);
-        foreach (var (name, _, wanted) in limits) _values[name] = $"{wanted}";
-        _values[Rules] = Hash(query("""
+        foreach (var (name, _, configured) in limits) _values[name] = $"{configured}";
+        _values[HbaRulesKey] = Hash(query("""
             select string_agg(concat_ws(' ', type, database, user_name, address, netmask, auth_method, options), ','
                 order by line_number) from pg_hba_file_rules
             """)[0][0]);
     }
 
     /// <summary>The names of the settings that wait for a restart.</summary>
-    public string[] Pending { get; }
+    public string[] PendingRestart { get; }
 
     /// <summary>Whether a restart would lower one of the <c>ServerLimits</c>.</summary>
     public bool LowersLimits { get; }
 
     /// <summary>A setting of the cluster file that <c>ALTER SYSTEM</c> overrides here; null if there is none.</summary>
-    public string? Overridden { get; }
+    public string? OverriddenSetting { get; }
 
     /// <summary>
     /// A digest of the settings for other copies to compare. A value may be a secret, so only a few bytes of its hash
@@ -68,12 +68,12 @@ internal sealed class SettingsSurvey
     public string Digest => string.Join(' ', _values.Select(each => $"{each.Key}={each.Value}"));
 
     /// <summary>Returns the names of the settings whose values differ in another <see cref="Digest"/>.</summary>
-    public IEnumerable<string> DifferFrom(string digest)
+    public IEnumerable<string> FindDifferences(string digest)
     {
-        var own = Digest.Split(' ');
-        var theirs = digest.Split(' ');
+        var ownEntries = Digest.Split(' ');
+        var otherEntries = digest.Split(' ');
         if (digest == "") return [];
-        var differingEntries = own.Except(theirs).Concat(theirs.Except(own));
+        var differingEntries = ownEntries.Except(otherEntries).Concat(otherEntries.Except(ownEntries));
         return differingEntries.Select(each => each.Split('=')[0]).Distinct().Order(StringComparer.Ordinal);
     }
 

@@ -21,7 +21,7 @@ internal sealed record TrialSetup(string Settings, string[] Rules)
     /// Whether error messages give line numbers. False if the lines were put together from several files, so that
     /// their numbers mean nothing.
     /// </summary>
-    public bool NamesLines { get; init; } = true;
+    public bool ReportsLineNumbers { get; init; } = true;
 }
 
 /// <summary>
@@ -31,7 +31,7 @@ internal sealed record TrialSetup(string Settings, string[] Rules)
 /// </summary>
 internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken cancellation = default)
 {
-    private const string WrongRule =
+    private const string InvalidRuleQuery =
         "select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1";
 
     /// <summary>Starts a temporary server with the settings, checks it, and removes it again.</summary>
@@ -39,27 +39,27 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     public string? Run(TrialSetup setup)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-trial-").FullName;
-        var trial = paths with { Data = $"{folder}/data" };
+        var trialPaths = paths with { Data = $"{folder}/data" };
         try
         {
-            var config = CreateDatabase(trial, setup, folder);
+            var config = CreateDatabase(trialPaths, setup, folder);
             var serverLog = new List<string>();
-            var server = Background.Run(() => RunServer(trial, config, setup, serverLog));
+            var server = Background.Run(() => RunServer(trialPaths, config, setup, serverLog));
             try
             {
-                var postmaster = new Postmaster(trial);
+                var postmaster = new Postmaster(trialPaths);
                 Postmaster.WaitFor(() => server.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
                 cancellation.ThrowIfCancellationRequested();
-                if (server.IsCompleted) return Explain(serverLog, setup);
-                if (CheckInSession(trial, setup) is { } mistake) return mistake;
+                if (server.IsCompleted) return ExplainStartFailure(serverLog, setup);
+                if (CheckInSession(trialPaths, setup) is { } error) return error;
             }
             finally
             {
-                new Postmaster(trial).Stop(TimeSpan.Zero);
+                new Postmaster(trialPaths).Stop(TimeSpan.Zero);
                 Task.WaitAny([server], Postmaster.KillTimeout);
             }
 
-            return new MachineLimits(paths, config, name => ReadSetting(trial, config, name)).FindExcess();
+            return new MachineLimits(paths, config, name => ReadSetting(trialPaths, config, name)).FindStartObstacle();
         }
         finally
         {
@@ -69,20 +69,21 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
 
     /// <summary>Creates the temporary database and its configuration file.</summary>
     /// <returns>The path of that configuration file.</returns>
-    private string CreateDatabase(ServerPaths trial, TrialSetup setup, string folder)
+    private string CreateDatabase(ServerPaths trialPaths, TrialSetup setup, string folder)
     {
         new ServerPrograms(paths, cancellation)
-            .Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=peer", "-D", trial.Data);
+            .Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=peer", "-D", trialPaths.Data);
         foreach (var entry in setup.Files)
         {
-            var link = trial.InData(Path.GetFileName(entry));
+            var link = trialPaths.InData(Path.GetFileName(entry));
             if (Path.GetFileName(entry) == "postgresql.auto.conf") File.Copy(entry, link, overwrite: true);
             else if (!Path.Exists(link)) File.CreateSymbolicLink(link, entry);
         }
 
-        ServerLimits.RemoveNote(trial);
+        ServerLimits.RemoveNote(trialPaths);
         File.WriteAllText($"{folder}/settings", setup.Settings + "\n");
-        string[] included = setup.NodeConfig is { } own ? [own, $"{folder}/settings"] : [$"{folder}/settings"];
+        string[] included =
+            setup.NodeConfig is { } nodeConfig ? [nodeConfig, $"{folder}/settings"] : [$"{folder}/settings"];
         File.WriteAllLines(
             $"{folder}/trial.conf",
             [ServerSettings.Defaults, .. included.Select(each => $"include {ServerSettings.Quote(each)}")]);
@@ -93,7 +94,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// Runs the trial server. It must use nothing of the real server, which may have taken the memory and the huge
     /// pages. Only the agent can log in, since the rules under test are not loaded.
     /// </summary>
-    private void RunServer(ServerPaths trial, string config, TrialSetup setup, List<string> serverLog) =>
+    private void RunServer(ServerPaths trialPaths, string config, TrialSetup setup, List<string> serverLog) =>
         new ServerPrograms(paths, cancellation).Run(
             line =>
             {
@@ -101,21 +102,23 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
                 return true;
             },
             [
-                "postgres", .. PlacesOf(trial, config), $"--port={FindFreePort()}", "--shared_buffers=16MB",
+                "postgres", .. GetPathArguments(trialPaths, config), $"--port={FindFreePort()}",
+                "--shared_buffers=16MB",
                 "--huge_pages=off", "--archive_mode=off", "--logging_collector=off", "--log_destination=stderr",
                 "--log_min_messages=warning", "--lc_messages=C", "--autovacuum=off",
                 .. setup.LacksCertificates ? ["--ssl=off"] : Array.Empty<string>(),
             ]);
 
-    private string ReadSetting(ServerPaths trial, string config, string name) =>
-        new ServerPrograms(paths, cancellation).Run(["postgres", "-C", name, .. PlacesOf(trial, config)])[^1];
+    private string ReadSetting(ServerPaths trialPaths, string config, string name) =>
+        new ServerPrograms(paths, cancellation)
+            .Run(["postgres", "-C", name, .. GetPathArguments(trialPaths, config)])[^1];
 
     /// <summary>Returns the arguments that point the server at the trial's files instead of the real ones.</summary>
-    private static string[] PlacesOf(ServerPaths trial, string config) =>
+    private static string[] GetPathArguments(ServerPaths trialPaths, string config) =>
     [
-        "-D", trial.Data, $"--config_file={config}", $"--data_directory={trial.Data}",
-        $"--hba_file={trial.InData("pg_hba.conf")}", $"--ident_file={trial.InData("pg_ident.conf")}",
-        $"--external_pid_file={trial.InData("external.pid")}",
+        "-D", trialPaths.Data, $"--config_file={config}", $"--data_directory={trialPaths.Data}",
+        $"--hba_file={trialPaths.InData("pg_hba.conf")}", $"--ident_file={trialPaths.InData("pg_ident.conf")}",
+        $"--external_pid_file={trialPaths.InData("external.pid")}",
     ];
 
     private static int FindFreePort()
@@ -125,13 +128,13 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         return (socket.LocalEndPoint as IPEndPoint)?.Port ?? 0;
     }
 
-    private static string? CheckInSession(ServerPaths trial, TrialSetup setup)
+    private static string? CheckInSession(ServerPaths trialPaths, TrialSetup setup)
     {
         try
         {
             using var session =
-                SqlSession.Open(new Postmaster(trial).Socket, Environment.UserName, ManagedServer.Timeout);
-            return FindWrongRule(session, trial, setup) ?? FindWrongArchiveLibrary(session);
+                SqlSession.Open(new Postmaster(trialPaths).Socket, Environment.UserName, ManagedServer.Timeout);
+            return FindInvalidRule(session, trialPaths, setup) ?? CheckArchiveLibrary(session);
         }
         catch (IOException fault)
         {
@@ -143,18 +146,18 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// Returns the first invalid rule, or null. The view <c>pg_hba_file_rules</c> parses the file on disk, so the
     /// server never has to load the rules.
     /// </summary>
-    private static string? FindWrongRule(SqlSession session, ServerPaths trial, TrialSetup setup)
+    private static string? FindInvalidRule(SqlSession session, ServerPaths trialPaths, TrialSetup setup)
     {
-        File.WriteAllLines(trial.InData("pg_hba.conf"), setup.Rules);
-        if (session.Query(WrongRule) is not [[var line, var error]]) return null;
-        return setup.NamesLines ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
+        File.WriteAllLines(trialPaths.InData("pg_hba.conf"), setup.Rules);
+        if (session.Query(InvalidRuleQuery) is not [[var line, var error]]) return null;
+        return setup.ReportsLineNumbers ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
     }
 
     /// <summary>
     /// Loads the <c>archive_library</c> in a session, and returns the error if that fails. Normally only the archiver
     /// loads it, and the trial must not run an archiver.
     /// </summary>
-    private static string? FindWrongArchiveLibrary(SqlSession session)
+    private static string? CheckArchiveLibrary(SqlSession session)
     {
         var rows = session.Query("select quote_literal(nullif(current_setting('archive_library'), ''))");
         if (rows is not [[var library]] || library == "") return null;
@@ -173,20 +176,22 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// Extracts from the server's output why it did not start. If a file has errors, the fatal message only names the
     /// file, and an earlier message has the reason.
     /// </summary>
-    private static string Explain(List<string> serverLog, TrialSetup setup)
+    private static string ExplainStartFailure(List<string> serverLog, TrialSetup setup)
     {
-        var complaints = serverLog.Select(line => Complaint().Match(line)).Where(each => each.Success).ToList();
-        var fatal = complaints.Find(each => each.Groups[1].Value == "FATAL");
-        var cause = fatal?.Value.Contains("contains errors") == true ? complaints[0] : fatal;
+        var messages = serverLog.Select(line => LogMessagePattern().Match(line)).Where(each => each.Success).ToList();
+        var fatal = messages.Find(each => each.Groups[1].Value == "FATAL");
+        var cause = fatal?.Value.Contains("contains errors") == true ? messages[0] : fatal;
         var reason = cause?.Groups[2].Value ?? serverLog.LastOrDefault("the server does not start");
-        return setup.NamesLines ? $"'settings': {Place().Replace(reason, " in line $1")}" : Place().Replace(reason, "");
+        return setup.ReportsLineNumbers
+            ? $"'settings': {FileLocationPattern().Replace(reason, " in line $1")}"
+            : FileLocationPattern().Replace(reason, "");
     }
 
     /// <summary>Captures the level and the text of a message in the server's log.</summary>
     [GeneratedRegex(@"(LOG|FATAL):  (.*)")]
-    private static partial Regex Complaint();
+    private static partial Regex LogMessagePattern();
 
     /// <summary>Matches the location in a message about a configuration file, and captures the line number.</summary>
     [GeneratedRegex(" in file \"[^\"]*\" line (\\d+)")]
-    private static partial Regex Place();
+    private static partial Regex FileLocationPattern();
 }

@@ -17,16 +17,17 @@ internal sealed class SqlFault(string state, string message) : IOException(messa
 /// </summary>
 internal sealed class SqlSession : IDisposable
 {
-    private const int MaxMessage = 1 << 20;
+    private const int MaxMessageBytes = 1 << 20;
 
     /// <summary>A message header is a type byte and a four-byte length that includes itself.</summary>
     private const int LengthSize = 4, HeaderSize = 1 + LengthSize;
 
     // The defaults of the role or database must not change what the agent's statements mean, or make them wait.
-    private const string Options = "-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 "
-        + "-c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed "
-        + "-c lock_timeout=1s -c idle_session_timeout=0 -c log_statement=none -c log_min_error_statement=panic "
-        + "-c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0";
+    private const string SessionOptions =
+        "-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 "
+            + "-c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed "
+            + "-c lock_timeout=1s -c idle_session_timeout=0 -c log_statement=none -c log_min_error_statement=panic "
+            + "-c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0";
 
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
 
@@ -70,7 +71,7 @@ internal sealed class SqlSession : IDisposable
             session.Send(
                 kind: "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
                 + (isForReplication ? "replication\0database\0" : "")
-                + $"application_name\0ocf agent\0options\0{Options}\0\0");
+                + $"application_name\0ocf agent\0options\0{SessionOptions}\0\0");
             session.ReadRows();
             return session;
         }
@@ -134,8 +135,8 @@ internal sealed class SqlSession : IDisposable
             if (Read(bodyLength) is not { } body) break;
             IsReady = header[0] == 'Z';
             if (IsReady) return fault is null ? rows : throw fault;
-            if (header[0] == 'D') rows.Add(RowOf(body));
-            if (header[0] == 'E') fault = FaultOf(Encoding.UTF8.GetString(body).Split('\0'));
+            if (header[0] == 'D') rows.Add(ParseRow(body));
+            if (header[0] == 'E') fault = ParseError(Encoding.UTF8.GetString(body).Split('\0'));
             if (header[0] == 'R' && body is not [0, 0, 0, 0])
                 throw new IOException("the server asks the agent for a password: keep Ocf's lines in pg_hba.conf");
         }
@@ -148,7 +149,7 @@ internal sealed class SqlSession : IDisposable
     /// </summary>
     private byte[]? Read(int count)
     {
-        if (count is < 0 or > MaxMessage) return null;
+        if (count is < 0 or > MaxMessageBytes) return null;
         var bytes = new byte[count];
         var offset = 0;
         while (offset < count)
@@ -163,21 +164,21 @@ internal sealed class SqlSession : IDisposable
     /// <summary>
     /// Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.
     /// </summary>
-    private static string[] RowOf(ReadOnlySpan<byte> body)
+    private static string[] ParseRow(ReadOnlySpan<byte> body)
     {
         var row = new string[BinaryPrimitives.ReadUInt16BigEndian(body)];
-        for (int i = 0, at = 2; i < row.Length; i++)
+        for (int i = 0, offset = 2; i < row.Length; i++)
         {
-            var length = Math.Max(0, BinaryPrimitives.ReadInt32BigEndian(body[at..]));
-            row[i] = Encoding.UTF8.GetString(body.Slice(at + 4, length));
-            at += 4 + length;
+            var length = Math.Max(0, BinaryPrimitives.ReadInt32BigEndian(body[offset..]));
+            row[i] = Encoding.UTF8.GetString(body.Slice(offset + 4, length));
+            offset += 4 + length;
         }
 
         return row;
     }
 
     /// <summary>Parses an ErrorResponse. Each field starts with a code: C for the SQLSTATE, M for the text.</summary>
-    private static SqlFault FaultOf(string[] fields)
+    private static SqlFault ParseError(string[] fields)
     {
         return new SqlFault(Field('C'), Field('M'));
 

@@ -18,21 +18,21 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// A file counts as refused once it has failed at this many different values of the server's success counter, that
     /// is, while other files were being archived.
     /// </summary>
-    private const int Refusals = 3;
+    private const int RefusalThreshold = 3;
 
     /// <summary>
     /// How long files may wait without a warning. Some wait after every failover, which needs no operator.
     /// </summary>
-    private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WarningDelay = TimeSpan.FromSeconds(30);
 
     /// <summary>An archive command that has neither failed nor succeeded for this long counts as hung.</summary>
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
 
     private readonly ArchiveQueue _queue = new(paths);
     private readonly ArchiveReadBack _readBack = new(paths);
 
     /// <summary>Runs while the queue has files.</summary>
-    private readonly Stopwatch _waiting = new();
+    private readonly Stopwatch _sinceQueueFilled = new();
 
     /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
     private readonly Stopwatch _sinceArchived = new();
@@ -40,7 +40,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>
     /// For each inherited file that keeps failing, the values of the success counter at which it has failed.
     /// </summary>
-    private readonly Dictionary<string, HashSet<string>> _doubts = [];
+    private readonly Dictionary<string, HashSet<string>> _suspectedRefusals = [];
 
     private CancellationTokenSource? _cancellation;
 
@@ -48,7 +48,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private Task<List<string>>? _pass;
 
     /// <summary>The state of the server's archiver when the last pass started.</summary>
-    private Archiver? _atPass;
+    private Archiver? _archiverAtPassStart;
     private string? _passFault;
 
     /// <summary>The timeline for which this primary has set up <c>Range</c>; zero on a standby.</summary>
@@ -58,18 +58,18 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private (string? Name, string Failures) _oldest;
 
     /// <summary>The number of files that wait for a stuck archiver; see <see cref="ServerFacts.Unarchived"/>.</summary>
-    public int Unarchived { get; private set; }
+    public int UnarchivedCount { get; private set; }
 
     /// <summary>The range that a primary publishes; null if it has no archive, or if each copy has its own.</summary>
     public ArchivedRange? Range { get; private set; }
 
     /// <summary>The slots must keep the WAL from here on.</summary>
-    public ulong KeptFrom { get; private set; }
+    public ulong RetainFromLsn { get; private set; }
 
     /// <summary>A warning about the archive for the status; null if there is none.</summary>
-    public string? Fault => _waiting.Elapsed > DefaultWait && _queue.Files is [var first, ..]
+    public string? Fault => _sinceQueueFilled.Elapsed > WarningDelay && _queue.Files is [var first, ..]
         ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
-        : FindUnconfirmed() ?? _readBack.Fault;
+        : DescribeRefusedFile() ?? _readBack.Fault;
 
     /// <summary>
     /// Does one round of archive upkeep: updates the archived range, and starts a pass over the queue if files are
@@ -80,37 +80,38 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published, ArchiveTool? reader)
     {
         var isPrimary = local.Server == ServerState.Primary;
-        if (_queue.IsEmpty) _waiting.Reset();
-        else _waiting.Start();
+        if (_queue.IsEmpty) _sinceQueueFilled.Reset();
+        else _sinceQueueFilled.Start();
         if (reader is not null) _readBack.Advance(reader, EnsureCancellationToken());
         // Until a standby streams, it cannot tell which of its WAL is abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
         var archiver = Archiver.Read(query);
-        Unarchived = isPrimary && archiver.Mode != "off" ? CountStuck(archiver) : 0;
+        UnarchivedCount = isPrimary && archiver.Mode != "off" ? CountStuckFiles(archiver) : 0;
         if (isPrimary && reader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
-        var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
+        var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
             // The newest timeline is new to this primary, or this copy is a standby: start from the published range.
             Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
             if (isPrimary && archiver.Mode == "on")
             {
-                Range = Inherit(history, archiver.SegmentSize);
+                Range = InheritUnarchivedFiles(history, archiver.SegmentSize);
                 HandleUnmarkedSegments(history, archiver.SegmentSize);
             }
 
             _timeline = isPrimary ? local.NewestTimeline : 0;
         }
 
-        if (_pass is { IsCompleted: true } ended) EndPass(ended, archiver, canRead: reader is not null);
-        if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
-        KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
+        if (_pass is { IsCompleted: true } finishedPass)
+            EndPass(finishedPass, archiver, canReadArchive: reader is not null);
+        if (isPrimary && Range is { } range) Range = ExtendRange(range, history, local.Position, archiver.SegmentSize);
+        RetainFromLsn = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
         // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So
         // force a segment switch.
-        var needsSegmentSwitch = isPrimary && Range is not null && _queue.Ready is []
-            && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals);
+        var needsSegmentSwitch = isPrimary && Range is not null && _queue.ReadyNames is []
+            && _suspectedRefusals.Values.Any(each => each.Union([archiver.Successes]).Count() < RefusalThreshold);
         if (needsSegmentSwitch)
             query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
         var pass = new ArchivePass(
@@ -120,7 +121,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         };
         var cancellation = EnsureCancellationToken();
         _pass = Background.Run(() => pass.Run(cancellation));
-        _atPass = archiver;
+        _archiverAtPassStart = archiver;
     }
 
     /// <summary>Cancels the running archive command. The next <see cref="Advance"/> starts over.</summary>
@@ -130,11 +131,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _cancellation?.Dispose();
         _cancellation = null;
         _passFault = null;
-        _doubts.Clear();
+        _suspectedRefusals.Clear();
         _readBack.ForgetFailures();
-        _waiting.Reset();
+        _sinceQueueFilled.Reset();
         _oldest = default;
-        Unarchived = 0;
+        UnarchivedCount = 0;
     }
 
     private CancellationToken EnsureCancellationToken()
@@ -143,7 +144,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         return _cancellation.Token;
     }
 
-    private string? FindUnconfirmed() => ServerFiles.EntriesOf(_queue.Refused) is [var file, ..]
+    private string? DescribeRefusedFile() => ServerFiles.ListEntries(_queue.RefusedFolder) is [var file, ..]
         ? $"the archive has refused {file}, and may lack it: "
             + "archive that file unless it has an equal one, and delete it"
         : null;
@@ -152,9 +153,9 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// Returns the number of waiting files if the server's archiver is stuck, and otherwise zero. It archives in order,
     /// so it is stuck while the oldest waiting file stays the same.
     /// </summary>
-    private int CountStuck(Archiver archiver)
+    private int CountStuckFiles(Archiver archiver)
     {
-        var ready = _queue.Ready;
+        var ready = _queue.ReadyNames;
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
         if (oldest != _oldest.Name)
         {
@@ -163,7 +164,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         }
 
         var hasFailed = archiver.Failures != _oldest.Failures;
-        var timeout = hasFailed ? DefaultWait : LongestWait;
+        var timeout = hasFailed ? WarningDelay : HangTimeout;
         return _sinceArchived.Elapsed > timeout ? ready.Length : 0;
     }
 
@@ -171,25 +172,27 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// Queues the files that the previous primary has not reported as archived, as far back as this copy has them.
     /// </summary>
     /// <returns>The range that this primary continues from.</returns>
-    private ArchivedRange Inherit(TimelineHistory history, ulong segmentSize)
+    private ArchivedRange InheritUnarchivedFiles(TimelineHistory history, ulong segmentSize)
     {
-        var first = WalFolder.HistoryName(history.End.Timeline);
+        var historyFile = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         var names = ArchivedRange.NamesBefore(history, segmentSize);
-        if (Range is not { } last || !EndsOnEarlierTimeline(last))
+        if (Range is not { } publishedRange || !EndsOnEarlierTimeline(publishedRange))
         {
             // A crash can leave a complete segment without any status.
-            _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => Has(each) && !_queue.IsDone(each)));
-            return new ArchivedRange(first, first, Refused: []);
+            _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => HasFile(each) && !_queue.IsDone(each)));
+            return new ArchivedRange(historyFile, historyFile, Refused: []);
         }
 
-        var found = names.TakeWhile(each => last.EndsBefore(each) && Has(each)).ToList();
-        _queue.Inherit(found);
-        if (names.ElementAtOrDefault(found.Count) is not { } lacking || !last.EndsBefore(lacking)) return last;
+        var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
+        _queue.Inherit(inherited);
+        if (names.ElementAtOrDefault(inherited.Count) is not { } missing || !publishedRange.EndsBefore(missing))
+            return publishedRange;
 
         // This copy lacks a file that is not archived either, so a new range starts after the gap.
-        ServerLog.Write($"the archive may lack the WAL from {last.To} to {lacking} until a former primary returns");
-        var rangeStart = found.LastOrDefault(first);
+        ServerLog.Write(
+            $"the archive may lack the WAL from {publishedRange.To} to {missing} until a former primary returns");
+        var rangeStart = inherited.LastOrDefault(historyFile);
         return new ArchivedRange(rangeStart, rangeStart, Refused: []);
 
         // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits
@@ -197,7 +200,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         bool EndsOnEarlierTimeline(ArchivedRange range) =>
             history.Ends.SkipLast(1).Any(each => range.To[..8] == $"{each.Timeline:X8}");
 
-        bool Has(string name)
+        bool HasFile(string name)
         {
             if (queued.Contains(name)) return true;
             var file = Path.Combine(paths.Wal, name);
@@ -212,15 +215,16 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// </summary>
     private void HandleUnmarkedSegments(TimelineHistory history, ulong segmentSize)
     {
-        var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => IsEarlierAndNotDone(Path.GetFileName(each)));
+        var earlier = ServerFiles.ListEntries(paths.Wal).Where(each => IsEarlierAndNotDone(Path.GetFileName(each)));
         var byNeed = earlier.ToLookup(NeedsArchiving, each => Path.GetFileName(each));
         var needed = byNeed[true];
         var unneeded = byNeed[false];
         _queue.Inherit(needed);
-        _queue.MarkDone([.. unneeded, .. needed.Except(_queue.Ready)]);
+        _queue.MarkDone([.. unneeded, .. needed.Except(_queue.ReadyNames)]);
 
         bool IsEarlierAndNotDone(string name) =>
-            WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline && !_queue.IsDone(name);
+            WalFolder.IsSegment(name) && WalText.ParseHex(name[..8]) < (ulong)history.End.Timeline
+                && !_queue.IsDone(name);
 
         bool NeedsArchiving(string file) =>
             ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(file)) && ArchiveQueue.IsIntact(file);
@@ -230,10 +234,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <param name="flushed">
     /// The flushed position. It was read before the archive statuses, so each segment that ends before it has a status.
     /// </param>
-    private ArchivedRange Extend(ArchivedRange range, TimelineHistory history, WalPosition flushed, ulong segmentSize)
+    private ArchivedRange ExtendRange(
+        ArchivedRange range, TimelineHistory history, WalPosition flushed, ulong segmentSize)
     {
-        string[] refused = [.. range.Refused.Union(_doubts.Keys.Where(name => _doubts[name].Count >= Refusals))];
-        var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.Ready);
+        string[] refused = [.. range.Refused
+            .Union(_suspectedRefusals.Keys.Where(name => _suspectedRefusals[name].Count >= RefusalThreshold))];
+        var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.ReadyNames);
         var waitingAfterRange = waiting
             .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each));
         var currentSegment = ArchivedRange.NameOf(flushed, segmentSize);
@@ -247,24 +253,25 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// failing while the server archives others without failure. If the archive can be read, a pass compares the file
     /// instead, and nothing is presumed.
     /// </summary>
-    private void EndPass(Task<List<string>> pass, Archiver now, bool canRead)
+    private void EndPass(Task<List<string>> pass, Archiver archiver, bool canReadArchive)
     {
         var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
         _pass = null;
         _passFault = (pass.Exception?.InnerException, failed) switch
         {
             ({ } fault and not OperationCanceledException, _) => fault.Message,
-            (_, [var file, ..]) when now.Command == "" =>
+            (_, [var file, ..]) when archiver.Command == "" =>
                 $"WAL waits in {Path.GetDirectoryName(file)} without an archive_command: archive it, and delete it",
             (_, [var file, ..]) => $"archive_command fails for {file}: fix that, or delete this file if the archive "
                 + "has an equal one",
             _ => null,
         };
-        var doubted = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
-        if (canRead || _atPass?.Failures != now.Failures) doubted.Clear();
-        foreach (var name in _doubts.Keys.Except(doubted).ToList()) _doubts.Remove(name);
-        foreach (var name in doubted)
-            _doubts[name] = [.. _doubts.GetValueOrDefault(name, []), _atPass?.Successes ?? ""];
+        var suspected = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
+        if (canReadArchive || _archiverAtPassStart?.Failures != archiver.Failures) suspected.Clear();
+        foreach (var name in _suspectedRefusals.Keys.Except(suspected).ToList()) _suspectedRefusals.Remove(name);
+        foreach (var name in suspected)
+            _suspectedRefusals[name] =
+                [.. _suspectedRefusals.GetValueOrDefault(name, []), _archiverAtPassStart?.Successes ?? ""];
     }
 
     /// <summary>The settings and counters of the server's own archiver.</summary>
@@ -281,7 +288,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
                     last_archived_wal
                 from pg_stat_get_archiver(), current_setting('archive_mode') mode
                 """)[0];
-            var segmentSize = (ulong)(ServerOptions.NumberOf(row[2]) ?? 1);
+            var segmentSize = (ulong)(ServerOptions.ParseNumber(row[2]) ?? 1);
             return new Archiver(row[0], row[1], segmentSize, row[3], row[4], row[5], row[6]);
         }
     }

@@ -6,8 +6,8 @@ namespace Ocf.PostgreSql;
 /// How far a server could replay the WAL on its disk. This is determined from the files, without help from the server.
 /// </summary>
 /// <param name="TornBytes">See <see cref="CopyDetails.TornBytes"/>.</param>
-/// <param name="Target">The oldest target timeline with which recovery gets that far.</param>
-internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
+/// <param name="TargetTimeline">The oldest target timeline with which recovery gets that far.</param>
+internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int TargetTimeline)
 {
     /// <summary>Finds the end of the valid WAL, reading from the last checkpoint.</summary>
     /// <param name="replayed">A position that the server has replayed. The WAL before it is not read.</param>
@@ -18,11 +18,11 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
         while (true)
         {
             var checkpoint = control.Checkpoint;
-            var end = Read(paths, control, checkpoint.Lsn < replayed.Lsn ? replayed : checkpoint);
-            var isEnough = end.Position.Lsn > checkpoint.Lsn && end.Position.Lsn >= control.ConsistentFrom;
+            var end = FindFurthestEnd(paths, control, checkpoint.Lsn < replayed.Lsn ? replayed : checkpoint);
+            var reachesConsistency = end.Position.Lsn > checkpoint.Lsn && end.Position.Lsn >= control.ConsistentFrom;
             // A restartpoint may have recycled segments during the reading. If the checkpoint has moved, read again.
             control = ControlFile.Read(paths);
-            if (control.Checkpoint == checkpoint) return isEnough ? end : null;
+            if (control.Checkpoint == checkpoint) return reachesConsistency ? end : null;
         }
     }
 
@@ -31,18 +31,18 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
     /// lead furthest: a standby receives the first segment of a new timeline from its first byte, and if that was
     /// interrupted, the parent timeline's segment has more.
     /// </summary>
-    private static WalEnd Read(ServerPaths paths, ControlFile control, WalPosition start)
+    private static WalEnd FindFurthestEnd(ServerPaths paths, ControlFile control, WalPosition start)
     {
         var wal = new WalFolder(paths.Wal);
-        var best = new WalEnd(start, TornBytes: 0, start.Timeline);
-        foreach (var history in wal.HistoriesThrough(start))
+        var furthest = new WalEnd(start, TornBytes: 0, start.Timeline);
+        foreach (var history in wal.ReadHistoriesThrough(start))
         {
-            if (history.End.Timeline < best.Position.Timeline) break;
+            if (history.End.Timeline < furthest.Position.Timeline) break;
             using var reader = new WalReader(paths.Wal, control, history);
-            var end = reader.ReadFrom(start);
-            if (!end.Position.IsBehind(best.Position)) best = end;
+            var end = reader.FindEnd(start);
+            if (!end.Position.IsBehind(furthest.Position)) furthest = end;
         }
 
-        return best;
+        return furthest;
     }
 }

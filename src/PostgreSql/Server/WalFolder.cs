@@ -10,29 +10,31 @@ namespace Ocf.PostgreSql;
 /// </remarks>
 internal sealed class WalFolder(string path)
 {
-    public int NewestTimeline => Names("????????.history").Select(TimelineOf).DefaultIfEmpty(1).Max();
+    public int NewestTimeline => ListFileNames("????????.history").Select(ParseTimeline).DefaultIfEmpty(1).Max();
 
     public bool HasSegments => Directory.Exists(path) && Segments.Any();
 
-    private IEnumerable<string> Segments => Names("*").Where(IsSegment);
+    private IEnumerable<string> Segments => ListFileNames("*").Where(IsSegment);
 
     public static bool IsSegment(string name) => name.Length == 24 && name.All(char.IsAsciiHexDigit);
 
     public static string HistoryName(int timeline) => $"{timeline:X8}.history";
 
     /// <summary>Returns the last 16 digits of the name of the segment that contains the position.</summary>
-    public static string SegmentOf(ulong lsn, ulong size) => $"{lsn >> 32:X8}{(lsn & uint.MaxValue) / size:X8}";
+    public static string GetSegmentSuffix(ulong lsn, ulong segmentSize) =>
+        $"{lsn >> 32:X8}{(lsn & uint.MaxValue) / segmentSize:X8}";
 
     /// <summary>Reads the history of the position's timeline, and ends it at that position.</summary>
-    public TimelineHistory HistoryUpTo(WalPosition end) =>
-        WalText.HistoryOf(ServerFiles.Read(At(HistoryName(end.Timeline))), end);
+    public TimelineHistory ReadHistoryUpTo(WalPosition end) =>
+        WalText.ParseHistory(ServerFiles.Read(GetPath(HistoryName(end.Timeline))), end);
 
     /// <summary>Returns the histories of all timelines that contain that position, newest first.</summary>
-    public IEnumerable<TimelineHistory> HistoriesThrough(WalPosition position)
+    public IEnumerable<TimelineHistory> ReadHistoriesThrough(WalPosition position)
     {
-        var laterTimelines = Names("????????.history").Select(TimelineOf).Where(each => each > position.Timeline);
+        var laterTimelines =
+            ListFileNames("????????.history").Select(ParseTimeline).Where(each => each > position.Timeline);
         return laterTimelines.OrderDescending().Append(position.Timeline)
-            .Select(each => HistoryUpTo(new(each, ulong.MaxValue)))
+            .Select(each => ReadHistoryUpTo(new(each, ulong.MaxValue)))
             .Where(ContainsPosition);
 
         bool ContainsPosition(TimelineHistory history) =>
@@ -44,11 +46,11 @@ internal sealed class WalFolder(string path)
     /// timeline without a history file, which another node may have used without our knowledge. The placeholders must
     /// stay, because a standby fetches every history file in between.
     /// </summary>
-    public void SkipTimelines(int own, int next)
+    public void SkipTimelines(int currentTimeline, int nextTimeline)
     {
-        for (var timeline = own + 1; timeline < next; timeline++)
-            if (!File.Exists(At(HistoryName(timeline))))
-                ServerFiles.WriteIfChanged(At(HistoryName(timeline)), "# Ocf has skipped this timeline.\n");
+        for (var timeline = currentTimeline + 1; timeline < nextTimeline; timeline++)
+            if (!File.Exists(GetPath(HistoryName(timeline))))
+                ServerFiles.WriteIfChanged(GetPath(HistoryName(timeline)), "# Ocf has skipped this timeline.\n");
     }
 
     /// <summary>
@@ -56,36 +58,37 @@ internal sealed class WalFolder(string path)
     /// if that does not continue its own WAL.
     /// </summary>
     /// <param name="timeline">The last timeline to keep; null for the newest that has WAL here.</param>
-    public void ForgetTimelinesAfter(int? timeline)
+    public void DeleteTimelinesAfter(int? timeline)
     {
-        timeline ??= Segments.Select(TimelineOf).DefaultIfEmpty(int.MaxValue).Max();
+        timeline ??= Segments.Select(ParseTimeline).DefaultIfEmpty(int.MaxValue).Max();
         while (NewestTimeline is > 1 and var newest && newest > timeline)
         {
-            File.Delete(Names("????????.history").Where(each => TimelineOf(each) == newest).Select(At).First());
-            DurableFile.SyncEntry(At(HistoryName(newest)));
+            File.Delete(
+                ListFileNames("????????.history").Where(each => ParseTimeline(each) == newest).Select(GetPath).First());
+            DurableFile.SyncEntry(GetPath(HistoryName(newest)));
         }
     }
 
     /// <summary>
     /// Returns the paths of all history files and of the segments between two positions; null if a segment is missing.
     /// </summary>
-    public string[]? FilesBetween(ulong from, ulong to, ulong segmentSize)
+    public string[]? ListFilesBetween(ulong from, ulong to, ulong segmentSize)
     {
-        var files = Segments.ToLookup(name => name[8..]);
-        var found = Names("????????.history").ToList();
-        for (var at = from - from % segmentSize; at < to; at += segmentSize)
+        var segmentsBySuffix = Segments.ToLookup(name => name[8..]);
+        var names = ListFileNames("????????.history").ToList();
+        for (var lsn = from - from % segmentSize; lsn < to; lsn += segmentSize)
         {
-            if (!files.Contains(SegmentOf(at, segmentSize))) return null;
-            found.AddRange(files[SegmentOf(at, segmentSize)]);
+            if (!segmentsBySuffix.Contains(GetSegmentSuffix(lsn, segmentSize))) return null;
+            names.AddRange(segmentsBySuffix[GetSegmentSuffix(lsn, segmentSize)]);
         }
 
-        return [.. found.Select(At)];
+        return [.. names.Select(GetPath)];
     }
 
-    private static int TimelineOf(string name) => int.CreateSaturating(WalText.Hex(name[..8]));
+    private static int ParseTimeline(string name) => int.CreateSaturating(WalText.ParseHex(name[..8]));
 
-    private string At(string name) => Path.Combine(path, name);
+    private string GetPath(string name) => Path.Combine(path, name);
 
-    private IEnumerable<string> Names(string pattern) =>
+    private IEnumerable<string> ListFileNames(string pattern) =>
         Directory.EnumerateFiles(path, pattern, new EnumerationOptions()).Select(each => Path.GetFileName(each));
 }

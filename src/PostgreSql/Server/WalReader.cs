@@ -12,78 +12,80 @@ namespace Ocf.PostgreSql;
 /// follow timeline switches, and reports the same error at the end of the WAL as for a file that it cannot read.
 /// </summary>
 /// <param name="target">The history of the target timeline.</param>
-/// <param name="provide">
+/// <param name="provideSegment">
 /// Called with the number of each segment before it is opened, to put its file into the folder.
 /// </param>
 internal sealed class WalReader(
-    string folder, ControlFile control, TimelineHistory target, Action<ulong>? provide = null) : IDisposable
+    string folder, ControlFile control, TimelineHistory target, Action<ulong>? provideSegment = null) : IDisposable
 {
     // Byte offsets in a page header: the flags, the page's own position, and the remaining length of a record that
     // continues from the previous page. Then the header's size, which is larger on the first page of a segment.
-    private const int FlagsAt = 2, AddressAt = 8, RestAt = 16;
-    private const int PageHeader = 24, FirstPageHeader = 40;
+    private const int FlagsOffset = 2, PageAddressOffset = 8, RemainingLengthOffset = 16;
+    private const int PageHeaderSize = 24, FirstPageHeaderSize = 40;
 
     // The page flags XLP_FIRST_IS_CONTRECORD and XLP_FIRST_IS_OVERWRITE_CONTRECORD.
-    private const int Continues = 1, Overwrites = 8;
+    private const int ContinuationFlag = 1, OverwriteFlag = 8;
 
     // Byte offsets in a record header, which starts with the record's length: the transaction id, the position of the
     // previous record, the kind of record, the resource manager, and the CRC-32C.
-    private const int TransactionAt = 4, PreviousAt = 8, KindAt = 16, ManagerAt = 17, ChecksumAt = 20;
-    private const int RecordHeader = 24, SwitchKind = 0x40, Alignment = 8;
+    private const int TransactionOffset = 4, PreviousOffset = 8, KindOffset = 16, ManagerOffset = 17,
+        ChecksumOffset = 20;
+    private const int RecordHeaderSize = 24, SwitchKind = 0x40, Alignment = 8;
 
     /// <summary>
     /// The most bytes of a record body that are kept. A longer commit record lists millions of subtransactions or
     /// files.
     /// </summary>
-    private const int MaxBody = 64 << 20;
+    private const int MaxBodyBytes = 64 << 20;
 
-    private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeader];
+    private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeaderSize];
     private readonly ulong _segmentSize = control.SegmentSize;
     private (ulong Segment, int Timeline, SafeFileHandle Handle)? _file;
 
     /// <summary>The position of the page that is in <see cref="_page"/>; zero if there is none.</summary>
-    private ulong _pageAt;
+    private ulong _pageLsn;
 
     /// <summary>How far the last attempt to read a record got, which gives the length of a torn record.</summary>
-    private ulong _reach;
+    private ulong _reachedLsn;
 
-    /// <summary>The body of the last record; null unless <see cref="RecordsFrom"/> has been used.</summary>
+    /// <summary>The body of the last record; null unless <see cref="ReadRecords"/> has been used.</summary>
     private ArrayBufferWriter<byte>? _body;
 
     private ulong PageSize => (ulong)_page.Length;
 
     /// <summary>Reads records until one is invalid, and returns where the valid WAL ends.</summary>
     /// <param name="start">The last checkpoint, or the end of a record.</param>
-    public WalEnd ReadFrom(WalPosition start)
+    public WalEnd FindEnd(WalPosition start)
     {
         var end = start;
-        var last = (ulong?)null;
+        var previousStart = (ulong?)null;
         var checkpoint = control.Checkpoint;
         while (ReadRecord(end.Lsn) is { } record)
         {
             // Each record must point back to the one before it. The checkpoint's own back link is not checked.
-            var isLinked = last is null
-                ? start == checkpoint || EndsAt(record.Previous, start.Lsn)
-                : record.Previous == last;
+            var isLinked = previousStart is null
+                ? start == checkpoint || RecordEndsAt(record.Previous, start.Lsn)
+                : record.Previous == previousStart;
             if (!isLinked) break;
             end = new WalPosition(TimelineAt(record.Start), record.End);
-            last = record.Start;
+            previousStart = record.Start;
         }
-        return new WalEnd(end, Math.Max(_reach, end.Lsn) - end.Lsn, target.End.Timeline);
+        return new WalEnd(end, Math.Max(_reachedLsn, end.Lsn) - end.Lsn, target.End.Timeline);
     }
 
     /// <summary>Returns the records from that position on, as long as each is valid.</summary>
-    public IEnumerable<WalRecord> RecordsFrom(ulong start)
+    public IEnumerable<WalRecord> ReadRecords(ulong start)
     {
         _body ??= new ArrayBufferWriter<byte>();
-        ulong? last = null;
+        ulong? previousStart = null;
         while (ReadRecord(start) is { } record)
         {
-            if (last is not null && record.Previous != last) yield break;
+            if (previousStart is not null && record.Previous != previousStart) yield break;
             yield return new WalRecord(
-                record.Start, new(TimelineAt(record.Start), record.End), BitConverter.ToUInt32(_header, TransactionAt),
-                _header[ManagerAt], _header[KindAt], _body.WrittenMemory);
-            last = record.Start;
+                record.Start, new(TimelineAt(record.Start), record.End),
+                BitConverter.ToUInt32(_header, TransactionOffset),
+                _header[ManagerOffset], _header[KindOffset], _body.WrittenMemory);
+            previousStart = record.Start;
             start = record.End;
         }
     }
@@ -96,7 +98,8 @@ internal sealed class WalReader(
     {
         using var handle = _file?.Handle;
         _file = null;
-        if (handle is not null && provide is null) DurableFile.Sync(ChildProcess.NumberOf(handle), folder);
+        if (handle is not null && provideSegment is null)
+            DurableFile.Sync(ChildProcess.GetDescriptorNumber(handle), folder);
     }
 
     /// <summary>
@@ -104,68 +107,72 @@ internal sealed class WalReader(
     /// A WAL receiver writes partial pages, so the last new record may be followed by a stale one with a valid
     /// checksum, from a recycled segment or from this segment before a rewind. Only its back link reveals that.
     /// </summary>
-    private bool EndsAt(ulong record, ulong end) => record < end && ReadRecord(record)?.End == end;
+    private bool RecordEndsAt(ulong record, ulong end) => record < end && ReadRecord(record)?.End == end;
 
     /// <summary>
     /// Reads the record at a position, which may span pages, and verifies its checksum. Returns its start, its back
     /// link, and where the next record may begin; null if there is no valid record.
     /// </summary>
-    private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong at)
+    private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong lsn)
     {
-        _reach = at;
+        _reachedLsn = lsn;
         _body?.ResetWrittenCount();
-        if (!TryLoadPage(at) || _file?.Timeline < TimelineAt(at)) return null;
-        if (at == _pageAt && HasFlag(Continues)) return null;
-        at = Math.Max(at, FirstByte);
-        var start = at;
-        var length = BitConverter.ToUInt32(_page, (int)(at - _pageAt));
+        if (!TryLoadPage(lsn) || _file?.Timeline < TimelineAt(lsn)) return null;
+        if (lsn == _pageLsn && HasFlag(ContinuationFlag)) return null;
+        lsn = Math.Max(lsn, PageDataStart);
+        var start = lsn;
+        var length = BitConverter.ToUInt32(_page, (int)(lsn - _pageLsn));
         var checksum = uint.MaxValue;
-        if (length < RecordHeader) return null;
-        for (var done = 0L; done < length;)
+        if (length < RecordHeaderSize) return null;
+        for (var bytesRead = 0L; bytesRead < length;)
         {
-            if (at == _pageAt + PageSize)
+            if (lsn == _pageLsn + PageSize)
             {
-                _reach = at;
-                if (!TryLoadPage(at)) return null;
+                _reachedLsn = lsn;
+                if (!TryLoadPage(lsn)) return null;
                 // After a crash the server abandoned its unfinished record, and wrote a new one on this page.
-                if (HasFlag(Overwrites)) return ReadRecord(at);
-                if (!HasFlag(Continues) || BitConverter.ToUInt32(_page, RestAt) != length - done) return null;
-                at = FirstByte;
+                if (HasFlag(OverwriteFlag)) return ReadRecord(lsn);
+                if (!HasFlag(ContinuationFlag)
+                    || BitConverter.ToUInt32(_page, RemainingLengthOffset) != length - bytesRead) return null;
+                lsn = PageDataStart;
             }
 
             // Read to the end of the page, but not past the end of the record's header, or of the record.
-            var remaining = (done < RecordHeader ? RecordHeader : length) - done;
-            var part = _page.AsSpan((int)(at - _pageAt));
+            var remaining = (bytesRead < RecordHeaderSize ? RecordHeaderSize : length) - bytesRead;
+            var part = _page.AsSpan((int)(lsn - _pageLsn));
             part = part[..(int)Math.Min(part.Length, remaining)];
-            if (done < RecordHeader) part.CopyTo(_header.AsSpan((int)done));
+            if (bytesRead < RecordHeaderSize) part.CopyTo(_header.AsSpan((int)bytesRead));
             else checksum = ReadBodyPart(checksum, part);
-            done += part.Length;
-            at += (ulong)part.Length;
+            bytesRead += part.Length;
+            lsn += (ulong)part.Length;
         }
 
         // The checksum covers the body first, and then the header up to the checksum field.
-        var actualChecksum = ~Checksum(checksum, _header.AsSpan(0, ChecksumAt));
-        if (actualChecksum != BitConverter.ToUInt32(_header, ChecksumAt)) return null;
+        var actualChecksum = ~UpdateChecksum(checksum, _header.AsSpan(0, ChecksumOffset));
+        if (actualChecksum != BitConverter.ToUInt32(_header, ChecksumOffset)) return null;
         // After a segment switch record, the next record begins in the next segment.
-        var isSegmentSwitch = _header[ManagerAt] == WalRecord.XLogManager && (_header[KindAt] & 0xf0) == SwitchKind;
+        var isSegmentSwitch =
+            _header[ManagerOffset] == WalRecord.XLogManager && (_header[KindOffset] & 0xf0) == SwitchKind;
         var unit = isSegmentSwitch ? _segmentSize : Alignment;
-        var alignedEnd = (at + unit - 1) / unit * unit;
-        return (start, BitConverter.ToUInt64(_header, PreviousAt), alignedEnd);
+        var alignedEnd = (lsn + unit - 1) / unit * unit;
+        return (start, BitConverter.ToUInt64(_header, PreviousOffset), alignedEnd);
     }
 
     /// <summary>Stores a part of the body if <see cref="WalRecord"/> can decode it, and updates the checksum.</summary>
     private uint ReadBodyPart(uint checksum, ReadOnlySpan<byte> part)
     {
         var isNeeded =
-            _header[ManagerAt] is WalRecord.XLogManager or WalRecord.TransactionManager or WalRecord.TablespaceManager;
-        if (isNeeded && _body is { WrittenCount: < MaxBody }) _body.Write(part);
-        return Checksum(checksum, part);
+            _header[ManagerOffset] is WalRecord.XLogManager or WalRecord.TransactionManager
+                or WalRecord.TablespaceManager;
+        if (isNeeded && _body is { WrittenCount: < MaxBodyBytes }) _body.Write(part);
+        return UpdateChecksum(checksum, part);
     }
 
     /// <summary>The position of the first byte after the header of the current page.</summary>
-    private ulong FirstByte => _pageAt + (ulong)(_pageAt % _segmentSize == 0 ? FirstPageHeader : PageHeader);
+    private ulong PageDataStart =>
+        _pageLsn + (ulong)(_pageLsn % _segmentSize == 0 ? FirstPageHeaderSize : PageHeaderSize);
 
-    private bool HasFlag(int flag) => (BitConverter.ToUInt16(_page, FlagsAt) & flag) != 0;
+    private bool HasFlag(int flag) => (BitConverter.ToUInt16(_page, FlagsOffset) & flag) != 0;
 
     private int TimelineAt(ulong lsn)
     {
@@ -180,12 +187,12 @@ internal sealed class WalReader(
     /// </summary>
     private bool TryLoadPage(ulong lsn)
     {
-        var at = lsn - lsn % PageSize;
-        if (at == _pageAt) return at != 0;
-        var isValid = Open(at / _segmentSize) is { } file
-            && RandomAccess.Read(file, _page, (long)(at % _segmentSize)) == _page.Length
-            && BitConverter.ToUInt64(_page, AddressAt) == at;
-        _pageAt = isValid ? at : 0;
+        var pageLsn = lsn - lsn % PageSize;
+        if (pageLsn == _pageLsn) return pageLsn != 0;
+        var isValid = OpenSegment(pageLsn / _segmentSize) is { } file
+            && RandomAccess.Read(file, _page, (long)(pageLsn % _segmentSize)) == _page.Length
+            && BitConverter.ToUInt64(_page, PageAddressOffset) == pageLsn;
+        _pageLsn = isValid ? pageLsn : 0;
         return isValid;
     }
 
@@ -193,17 +200,17 @@ internal sealed class WalReader(
     /// Opens the segment on the newest timeline that has it. The first segment of a timeline repeats the end of its
     /// parent, and the server prefers it too.
     /// </summary>
-    private SafeFileHandle? Open(ulong segment)
+    private SafeFileHandle? OpenSegment(ulong segment)
     {
         if (_file?.Segment == segment) return _file.Value.Handle;
         Dispose();
-        provide?.Invoke(segment);
-        var at = segment * _segmentSize;
-        var oldest = TimelineAt(at);
-        var newest = TimelineAt(at + _segmentSize - 1);
+        provideSegment?.Invoke(segment);
+        var segmentStart = segment * _segmentSize;
+        var oldest = TimelineAt(segmentStart);
+        var newest = TimelineAt(segmentStart + _segmentSize - 1);
         foreach (var (timeline, _) in target.Ends.Reverse())
         {
-            var path = Path.Combine(folder, $"{timeline:X8}{WalFolder.SegmentOf(at, _segmentSize)}");
+            var path = Path.Combine(folder, $"{timeline:X8}{WalFolder.GetSegmentSuffix(segmentStart, _segmentSize)}");
             if (timeline < oldest || timeline > newest || !File.Exists(path)) continue;
             _file = (segment, timeline, File.OpenHandle(path, share: FileShare.ReadWrite));
             break;
@@ -212,11 +219,12 @@ internal sealed class WalReader(
         return _file?.Handle;
     }
 
-    private static uint Checksum(uint sum, ReadOnlySpan<byte> bytes)
+    private static uint UpdateChecksum(uint sum, ReadOnlySpan<byte> bytes)
     {
         var words = MemoryMarshal.Cast<byte, ulong>(bytes);
         foreach (var word in words) sum = BitOperations.Crc32C(sum, word);
-        foreach (var rest in bytes[(words.Length * sizeof(ulong))..]) sum = BitOperations.Crc32C(sum, rest);
+        foreach (var trailingByte in bytes[(words.Length * sizeof(ulong))..])
+            sum = BitOperations.Crc32C(sum, trailingByte);
         return sum;
     }
 }

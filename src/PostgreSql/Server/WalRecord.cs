@@ -30,7 +30,7 @@ internal readonly record struct WalRecord(
 
     public bool IsPrepare => TransactionOperation == Prepare;
 
-    public bool EndsPrepared => TransactionOperation is CommitPrepared or AbortPrepared;
+    public bool EndsPreparedTransaction => TransactionOperation is CommitPrepared or AbortPrepared;
 
     /// <summary>
     /// The folder of the tablespace that this record creates; null for other records. In the data it follows the OID.
@@ -50,7 +50,7 @@ internal readonly record struct WalRecord(
     };
 
     /// <summary>If this record ends a base backup, the position at which that backup began; otherwise null.</summary>
-    public ulong? EndedBackup => XLogOperation == BackupEnd ? BitConverter.ToUInt64(Data) : null;
+    public ulong? EndedBackupStart => XLogOperation == BackupEnd ? BitConverter.ToUInt64(Data) : null;
 
     /// <summary>The name of the restore point, which follows its timestamp; null for other records.</summary>
     public string? RestorePointName =>
@@ -82,7 +82,7 @@ internal readonly record struct WalRecord(
 
     /// <summary>The id of the transaction that this record commits or aborts; null for other records.</summary>
     /// <param name="version">The major version of PostgreSQL.</param>
-    public uint? EndedTransaction(int version) => TransactionOperation switch
+    public uint? GetEndedTransactionId(int version) => TransactionOperation switch
     {
         Commit or Abort => Transaction,
         CommitPrepared or AbortPrepared => FindPreparedTransaction(version),
@@ -99,8 +99,8 @@ internal readonly record struct WalRecord(
         var data = Data;
         // The data starts with a timestamp and the flags. The ids of the database and its tablespace may follow.
         var flags = BitConverter.ToUInt32(data[sizeof(long)..]);
-        long at = sizeof(long) + sizeof(uint);
-        if ((flags & hasDatabase) != 0) at += 2 * sizeof(uint);
+        long offset = sizeof(long) + sizeof(uint);
+        if ((flags & hasDatabase) != 0) offset += 2 * sizeof(uint);
         // Each list that is present is a four-byte count, followed by that many items.
         (uint Flag, int ItemBytes)[] lists =
         [
@@ -108,8 +108,8 @@ internal readonly record struct WalRecord(
             (hasInvalidations, 16),
         ];
         foreach (var (flag, itemBytes) in lists)
-            if ((flags & flag) != 0 && at + sizeof(uint) <= data.Length)
-                at += sizeof(uint) + (long)itemBytes * BitConverter.ToUInt32(data[(int)at..]);
-        return at + sizeof(uint) <= data.Length ? BitConverter.ToUInt32(data[(int)at..]) : null;
+            if ((flags & flag) != 0 && offset + sizeof(uint) <= data.Length)
+                offset += sizeof(uint) + (long)itemBytes * BitConverter.ToUInt32(data[(int)offset..]);
+        return offset + sizeof(uint) <= data.Length ? BitConverter.ToUInt32(data[(int)offset..]) : null;
     }
 }

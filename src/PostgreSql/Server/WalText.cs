@@ -15,16 +15,16 @@ internal static class WalText
     /// <summary>Parses a history file.</summary>
     /// <param name="text">The history file of the last timeline; empty for the first timeline, which has none.</param>
     /// <param name="end">Where the last timeline ends.</param>
-    public static TimelineHistory HistoryOf(string text, WalPosition end)
+    public static TimelineHistory ParseHistory(string text, WalPosition end)
     {
         List<WalPosition> ends = [];
-        foreach (var fork in text.Split('\n').Select(ForkIn).OfType<WalPosition>())
+        foreach (var fork in text.Split('\n').Select(ParseFork).OfType<WalPosition>())
         {
             // A recovery that stops on an ancestor of its target timeline still lists all timelines up to the target.
             // The positions then go backwards, and the history has really left that ancestor.
-            var left = ends.FindIndex(each => each.Lsn > fork.Lsn);
-            if (left < 0) ends.Add(fork);
-            else ends = [.. ends[..left], ends[left] with { Lsn = fork.Lsn }];
+            var ancestorIndex = ends.FindIndex(each => each.Lsn > fork.Lsn);
+            if (ancestorIndex < 0) ends.Add(fork);
+            else ends = [.. ends[..ancestorIndex], ends[ancestorIndex] with { Lsn = fork.Lsn }];
         }
 
         return new([.. ends, end]);
@@ -33,10 +33,10 @@ internal static class WalText
     /// <summary>
     /// Derives an ancestor timeline's history file from that of a descendant, which begins with the same lines.
     /// </summary>
-    public static string HistoryFileOf(int ancestor, string text)
+    public static string DeriveAncestorHistoryFile(int ancestor, string text)
     {
         var lines = text.Split('\n');
-        var count = Array.FindLastIndex(lines, line => ForkIn(line)?.Timeline < ancestor) + 1;
+        var count = Array.FindLastIndex(lines, line => ParseFork(line)?.Timeline < ancestor) + 1;
         return string.Concat(lines.Take(count).Select(line => line + '\n'));
     }
 
@@ -50,25 +50,27 @@ internal static class WalText
     /// <summary>
     /// Returns each timeline that a restore has left, and the time of that restore in microseconds since 1970.
     /// </summary>
-    public static IEnumerable<(int Timeline, long Time)> RestoresIn(string text)
+    public static IEnumerable<(int Timeline, long Time)> ParseRestores(string text)
     {
         foreach (var line in text.Split('\n'))
         {
-            if (ForkIn(line) is not { } fork || line.Split(RestoreReason) is not [_, var written]) continue;
-            if (!DateTimeOffset.TryParse(written, CultureInfo.InvariantCulture, out var time)) continue;
+            if (ParseFork(line) is not { } fork || line.Split(RestoreReason) is not [_, var timeText]) continue;
+            if (!DateTimeOffset.TryParse(timeText, CultureInfo.InvariantCulture, out var time)) continue;
             yield return (fork.Timeline, (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond);
         }
     }
 
     /// <summary>Parses a position such as <c>16/B374D848</c>. Returns zero for other text, such as SQL NULL.</summary>
-    public static ulong LsnOf(string text) => text.Split('/') is [var high, var low] ? Hex(high) << 32 | Hex(low) : 0;
+    public static ulong ParseLsn(string text) =>
+        text.Split('/') is [var high, var low] ? ParseHex(high) << 32 | ParseHex(low) : 0;
 
     /// <summary>Parses a hexadecimal number; returns zero for other text.</summary>
-    public static ulong Hex(string digits) =>
+    public static ulong ParseHex(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    private static WalPosition? ForkIn(string line) =>
-        line.Split('\t') is [var first, var lsn, ..] && ServerOptions.NumberOf(first) is > 0 and { } timeline
-            ? new WalPosition(timeline, LsnOf(lsn))
+    private static WalPosition? ParseFork(string line) =>
+        line.Split('\t') is [var timelineText, var lsn, ..]
+            && ServerOptions.ParseNumber(timelineText) is > 0 and { } timeline
+            ? new WalPosition(timeline, ParseLsn(lsn))
             : null;
 }

@@ -33,7 +33,7 @@ internal static class AdvisedTimeouts
     /// Returns the stop timeout that the agent advises, if the resource's is shorter; otherwise null. For a promotable
     /// resource the advised demote timeout counts too.
     /// </summary>
-    public static TimeSpan? UnmetForStop(Resource resource, AgentDescription agent)
+    public static TimeSpan? FindUnmetStopTimeout(Resource resource, AgentDescription agent)
     {
         TimeSpan?[] advised = [agent.TimeoutOf("stop"), resource.IsPromotable ? agent.TimeoutOf("demote") : null];
         return advised.Max() is { } longest && longest > resource.StopTimeout ? longest : null;

@@ -32,10 +32,10 @@ internal sealed class AgentCommands
     {
         Home = home;
         Directory.CreateDirectory(Folder);
-        Boot = NoteBoot();
-        Keep(Path.Combine(home, "node"), Text(node));
+        Boot = LoadOrCreateBootId();
+        WriteIfChanged(Path.Combine(home, "node"), EncodeLine(node));
         foreach (var name in Names) Link(Path.Combine(Folder, name), Program);
-        Install(ServiceAgent);
+        InstallScript(ServiceAgent);
         LinkSystemPrograms();
         // Release 0.1.0 kept its commands in "bin". They would wait forever for an answer from this node.
         if (Directory.Exists(Path.Combine(home, "bin"))) Directory.Delete(Path.Combine(home, "bin"), recursive: true);
@@ -49,7 +49,7 @@ internal sealed class AgentCommands
             // The native (ahead-of-time) executable may have been renamed, so use the path of this process.
             var isNativeOcf =
                 !RuntimeFeature.IsDynamicCodeSupported && Assembly.GetEntryAssembly()?.GetName().Name == "ocf";
-            if (isNativeOcf && Environment.ProcessPath is { } own) return own;
+            if (isNativeOcf && Environment.ProcessPath is { } processPath) return processPath;
             return Path.Combine(AppContext.BaseDirectory, "ocf");
         }
     }
@@ -68,45 +68,45 @@ internal sealed class AgentCommands
     /// </summary>
     public string Boot { get; }
 
-    private string BootNote => Path.Combine(Home, "boot");
+    private string BootIdFile => Path.Combine(Home, "boot");
 
     /// <summary>
     /// Resets the boot id after the node has left, so that its next incarnation starts without what agents reported
     /// while it was a member.
     /// </summary>
-    public void ForgetBoot() => File.Delete(BootNote);
+    public void ResetBootId() => File.Delete(BootIdFile);
 
     /// <summary>Replaces a link atomically, because the daemon of an agent may use it at any time.</summary>
     public static void Link(string path, string target)
     {
-        var present = new FileInfo(path).LinkTarget;
-        if (present is null) File.CreateSymbolicLink(path, target);
-        if (present is null || present == target) return;
-        var next = TemporaryFile.Create(path, name => File.CreateSymbolicLink(name, target));
-        File.Move(next.FullName, path, overwrite: true);
+        var currentTarget = new FileInfo(path).LinkTarget;
+        if (currentTarget is null) File.CreateSymbolicLink(path, target);
+        if (currentTarget is null || currentTarget == target) return;
+        var newLink = TemporaryFile.Create(path, name => File.CreateSymbolicLink(name, target));
+        File.Move(newLink.FullName, path, overwrite: true);
     }
 
     /// <summary>Returns the stored id if it dates from this boot of the machine, or else stores a new one.</summary>
-    private string NoteBoot()
+    private string LoadOrCreateBootId()
     {
-        var machine = BootId.Read();
-        var kept = File.Exists(BootNote) ? File.ReadAllText(BootNote).Trim() : "";
-        if (kept.StartsWith(machine, StringComparison.Ordinal)) return kept;
-        var boot = $"{machine} {DateTime.UtcNow.Ticks.ToString(CultureInfo.InvariantCulture)}";
-        Keep(BootNote, Text(boot));
+        var machineBootId = BootId.Read();
+        var storedId = File.Exists(BootIdFile) ? File.ReadAllText(BootIdFile).Trim() : "";
+        if (storedId.StartsWith(machineBootId, StringComparison.Ordinal)) return storedId;
+        var boot = $"{machineBootId} {DateTime.UtcNow.Ticks.ToString(CultureInfo.InvariantCulture)}";
+        WriteIfChanged(BootIdFile, EncodeLine(boot));
         return boot;
     }
 
     /// <summary>
     /// Installs an embedded script. A shell may be reading the old file, so it is replaced and never written in place.
     /// </summary>
-    private void Install(string file)
+    private void InstallScript(string file)
     {
         using var script = typeof(AgentCommands).Assembly.GetManifestResourceStream($"Ocf.Real.{file}.sh")
             ?? throw new InvalidOperationException($"{file} is not part of the program");
         var content = new byte[script.Length];
         script.ReadExactly(content);
-        Keep(Path.Combine(Folder, file), content);
+        WriteIfChanged(Path.Combine(Folder, file), content);
     }
 
     /// <summary>
@@ -124,11 +124,11 @@ internal sealed class AgentCommands
         }
     }
 
-    private static void Keep(string path, byte[] content)
+    private static void WriteIfChanged(string path, byte[] content)
     {
         if (!File.Exists(path) || !File.ReadAllBytes(path).AsSpan().SequenceEqual(content))
             DurableFile.Replace(path, content);
     }
 
-    private static byte[] Text(string line) => System.Text.Encoding.UTF8.GetBytes(line + "\n");
+    private static byte[] EncodeLine(string line) => System.Text.Encoding.UTF8.GetBytes(line + "\n");
 }

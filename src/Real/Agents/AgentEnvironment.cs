@@ -18,7 +18,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     private const string FeatureSet = "3.16.2";
 
     /// <summary>Returns the environment of one action, as <c>NAME=value</c> entries.</summary>
-    public List<string> For(AgentInvocation call)
+    public List<string> Build(AgentInvocation call)
     {
         List<string> environment =
         [
@@ -38,16 +38,16 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             $"OCF_RESKEY_crm_feature_set={FeatureSet}",
         ];
         if (call.Token > 0) environment.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_TOKEN={call.Token}"));
-        if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={Number(call.Depth)}");
+        if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={FormatNumber(call.Depth)}");
         // A managed agent finds the runtime where the node has found it.
         if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } runtime) environment.Add($"DOTNET_ROOT={runtime}");
         // Nodes that share a machine need separate folders for the state files of agents.
-        if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } run) environment.Add($"HA_VARRUN={run}");
+        if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } runFolder) environment.Add($"HA_VARRUN={runFolder}");
         if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
         if (call.Nodes.Count > 0) environment.Add($"OCF_NODES={string.Join(' ', call.Nodes)}");
         if (Cib != "") environment.Add($"CIB_file={Cib}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
-        foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");
+        foreach (var (key, value) in GetMetaAttributes(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");
         return environment;
     }
 
@@ -61,11 +61,11 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     ];
 
     /// <summary>Returns the meta attributes, which the agent gets as <c>OCF_RESKEY_CRM_meta_*</c> variables.</summary>
-    private IEnumerable<(string Key, string Value)> MetaOf(AgentInvocation call)
+    private IEnumerable<(string Key, string Value)> GetMetaAttributes(AgentInvocation call)
     {
         yield return ("name", call.Action);
-        yield return ("timeout", Milliseconds(call.Timeout));
-        yield return ("interval", Milliseconds(call.Interval));
+        yield return ("timeout", FormatMilliseconds(call.Timeout));
+        yield return ("interval", FormatMilliseconds(call.Interval));
         yield return ("on_node", Node);
         // The agents that read the role, sg_persist and mpathpersist, know only its old names.
         if (call.Role != MonitorRole.Started)
@@ -81,20 +81,21 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("globally_unique", unique is null ? "false" : "true");
         if (unique is not null)
         {
-            yield return ("clone", Number(unique.Number));
-            yield return ("clone_max", Number(unique.Owner.Max));
-            yield return ("clone_node_max", Number(unique.Owner.NodeMax));
-            foreach (var role in RolesOf(unique.Owner.PromotedMax, unique.Owner.PromotedNodeMax)) yield return role;
+            yield return ("clone", FormatNumber(unique.Number));
+            yield return ("clone_max", FormatNumber(unique.Owner.Max));
+            yield return ("clone_node_max", FormatNumber(unique.Owner.NodeMax));
+            foreach (var role in GetPromotionAttributes(unique.Owner.PromotedMax, unique.Owner.PromotedNodeMax))
+                yield return role;
         }
 
         if (call.InClone is { } clone)
         {
             // Each node runs one instance, so the instance number means nothing to an agent.
             yield return ("clone", "0");
-            yield return ("clone_max", Number(clone.Max));
+            yield return ("clone_max", FormatNumber(clone.Max));
             yield return ("clone_node_max", "1");
             yield return ("notify", clone.Notifies ? "true" : "false");
-            foreach (var role in RolesOf(clone.PromotedMax, promotedNodeMax: 1)) yield return role;
+            foreach (var role in GetPromotionAttributes(clone.PromotedMax, promotedNodeMax: 1)) yield return role;
         }
 
         if (call.OtherNode is { } other)
@@ -118,10 +119,10 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         }
 
         yield return ("notify_all_uname", string.Join(' ', notification.Instances.Select(each => each.Node)));
-        foreach (var (name, which) in Parts(notification))
+        foreach (var (name, instances) in GroupInstances(notification))
         {
-            yield return ($"notify_{name}_resource", ListOf(which.Select(each => each.Resource)));
-            yield return ($"notify_{name}_uname", ListOf(which.Select(each => each.Node)));
+            yield return ($"notify_{name}_resource", FormatList(instances.Select(each => each.Resource)));
+            yield return ($"notify_{name}_uname", FormatList(instances.Select(each => each.Node)));
         }
     }
 
@@ -129,20 +130,21 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     public static string[] DescribeNodes(Configuration.ClusterConfiguration cluster) => cluster.MemberNodes.Select(
         node => $"{node.Index},{cluster.NameOf(node)},{string.Join(',', cluster.Nodes[node.Index].Addresses)}");
 
-    private static IEnumerable<(string Key, string Value)> RolesOf(int promotedMax, int promotedNodeMax)
+    private static IEnumerable<(string Key, string Value)> GetPromotionAttributes(int promotedMax, int promotedNodeMax)
     {
         yield return ("promotable", promotedMax > 0 ? "true" : "false");
         if (promotedMax <= 0) yield break;
         // Agents read the old names, the new ones, or both.
-        foreach (var word in (string[])["promoted", "master"])
+        foreach (var roleName in (string[])["promoted", "master"])
         {
-            yield return ($"{word}_max", Number(promotedMax));
-            yield return ($"{word}_node_max", Number(promotedNodeMax));
+            yield return ($"{roleName}_max", FormatNumber(promotedMax));
+            yield return ($"{roleName}_node_max", FormatNumber(promotedNodeMax));
         }
     }
 
     /// <summary>Groups a notification's instances into the lists that agents expect, such as "active".</summary>
-    private static IEnumerable<(string Name, NotifiedInstance[] Instances)> Parts(AgentNotification notification)
+    private static IEnumerable<(string Name, NotifiedInstance[] Instances)> GroupInstances(
+        AgentNotification notification)
     {
         foreach (var operation in (string[])["start", "stop", "promote", "demote"])
         {
@@ -165,9 +167,9 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     /// Joins names into a list. An empty list is one space, because only then does <c>pgsql</c> remove its lock file
     /// when the last instance stops.
     /// </summary>
-    private static string ListOf(IEnumerable<string> names) => string.Join(' ', names.DefaultIfEmpty(" "));
+    private static string FormatList(IEnumerable<string> names) => string.Join(' ', names.DefaultIfEmpty(" "));
 
-    private static string Milliseconds(TimeSpan span) => Number((long)span.TotalMilliseconds);
+    private static string FormatMilliseconds(TimeSpan span) => FormatNumber((long)span.TotalMilliseconds);
 
-    private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(long number) => number.ToString(CultureInfo.InvariantCulture);
 }

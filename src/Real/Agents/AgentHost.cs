@@ -21,29 +21,31 @@ internal sealed class AgentHost(
 
     /// <summary>The variable OCF_ROOT, or else the default.</summary>
     internal static string StandardRoot =>
-        Environment.GetEnvironmentVariable("OCF_ROOT") is { Length: > 0 } set ? Path.GetFullPath(set) : DefaultRoot;
+        Environment.GetEnvironmentVariable("OCF_ROOT") is { Length: > 0 } configuredRoot
+            ? Path.GetFullPath(configuredRoot)
+            : DefaultRoot;
 
     /// <summary>The timeout of an action for which the agent advises none.</summary>
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>The output limit for meta-data, which may be much longer than the output of other actions.</summary>
-    public const int MaxMetaData = 1 << 20;
+    public const int MaxMetaDataBytes = 1 << 20;
 
-    private const string Missing = "is not installed";
+    private const string NotInstalledText = "is not installed";
 
     /// <summary>
     /// A shell snippet that checks the agent's file, given as <c>$1</c>, before the agent runs. It also rejects an
     /// empty file, because a shell runs that without complaint, and every action of such an agent would succeed.
     /// </summary>
-    private const string CheckFile = $$"""
+    private const string CheckFileScript = $$"""
         [ -e "$1" ] || [ ! -h "$1" ] || { echo "$0: $1 is a link to nothing" >&2; exit 1; }
-        [ -f "$1" ] || { echo "$0: $1 {{Missing}}" >&2; exit 1; }
+        [ -f "$1" ] || { echo "$0: $1 {{NotInstalledText}}" >&2; exit 1; }
         [ -s "$1" ] || { echo "$0: $1 is empty" >&2; exit 1; }
         shift
         """;
 
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
-    private readonly ParameterFiles _files = new();
+    private readonly ParameterFiles _parameterFiles = new();
 
     /// <summary>
     /// The names of the services that are resources, separated by spaces, for the service agent. A unit that is a
@@ -67,73 +69,75 @@ internal sealed class AgentHost(
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) =>
-        agent.IsService && File.Exists(PathOf(agent)) ? null : ProgramFile.WhyNotRunnable(PathOf(agent));
+        agent.IsService && File.Exists(GetAgentPath(agent)) ? null : ProgramFile.WhyNotRunnable(GetAgentPath(agent));
 
-    public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, instance: "")?.OfResource.TryRemove() == true;
+    public bool CanMakeCgroups() =>
+        ActionCgroup.TryCreate(commands.Home, instance: "")?.ResourceGroup.TryRemove() == true;
 
-    private string PathOf(AgentName agent)
+    private string GetAgentPath(AgentName agent)
     {
         if (agent.IsBuiltIn) return AgentCommands.Program;
         if (agent.IsService) return Path.Combine(commands.Folder, AgentCommands.ServiceAgent);
-        return agent.PathUnder(root);
+        return agent.GetPathUnder(root);
     }
 
     /// <summary>Resolves the parameters that come from files, and runs one action of an agent.</summary>
-    /// <param name="done">Called once, on another thread.</param>
-    public void Run(AgentInvocation call, Action<AgentRun> done) => _files.Resolve(call.Parameters, parameters =>
-    {
-        if (parameters.Fault is not { } why)
+    /// <param name="onCompleted">Called once, on another thread.</param>
+    public void Run(AgentInvocation call, Action<AgentRun> onCompleted) =>
+        _parameterFiles.Resolve(call.Parameters, parameters =>
         {
-            Begin(call with { Parameters = parameters.All }, parameters, done);
-            return;
-        }
+            if (parameters.Fault is not { } fault)
+            {
+                ScheduleStart(call with { Parameters = parameters.All }, parameters, onCompleted);
+                return;
+            }
 
-        // A parameter could not be resolved. "Not installed" makes a probe report that nothing runs, so it is returned
-        // only if the agent is really missing.
-        if (File.Exists(PathOf(call.Agent)))
-            done(new(AgentOutcome.CouldNotRun, ExitCode: 0, why, Output: "", TimeSpan.Zero));
-        else done(NotInstalled(PathOf(call.Agent)));
-    });
+            // A parameter could not be resolved. "Not installed" makes a probe report that nothing runs, so it is
+            // returned only if the agent is really missing.
+            if (File.Exists(GetAgentPath(call.Agent)))
+                onCompleted(new(AgentOutcome.CouldNotRun, ExitCode: 0, fault, Output: "", TimeSpan.Zero));
+            else onCompleted(CreateNotInstalledResult(GetAgentPath(call.Agent)));
+        });
 
     /// <summary>
     /// Starts the agent, on the thread pool if it needs a control group. Creating one waits for a kernel lock, which
     /// the node's thread must not do.
     /// </summary>
-    private void Begin(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
+    private void ScheduleStart(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> onCompleted)
     {
-        if (call.Process.HasCgroup) ThreadPool.QueueUserWorkItem(_ => Start(call, parameters, done));
-        else Start(call, parameters, done);
+        if (call.Process.HasCgroup) ThreadPool.QueueUserWorkItem(_ => Start(call, parameters, onCompleted));
+        else Start(call, parameters, onCompleted);
     }
 
-    private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
+    private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> onCompleted)
     {
-        var path = PathOf(call.Agent);
+        var path = GetAgentPath(call.Agent);
         var isUrgent = call.Action is "stop" or "demote";
-        var environment = AgentEnvironment.Override(_environment.For(call), Variables);
+        var environment = AgentEnvironment.Override(_environment.Build(call), Variables);
         if (call.Agent.IsService) environment.Add($"OCF_SERVICE_RESOURCES={_serviceResources}");
         var spec = new ChildSpec(path, [call.Action], environment, Input: "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };
-        if (call.Agent.ToString() == KernelDlm.Agent) spec = DlmLaunch.Before(spec, call.Action);
-        if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
-        var asked = Stopwatch.GetTimestamp();
+        if (call.Agent.ToString() == KernelDlm.Agent) spec = DlmLaunch.AddPrologue(spec, call.Action);
+        if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaDataBytes };
+        var startedAt = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
-        var confined = Confinement.Of(spec, call.Process, group?.OfAction);
-        children.Run(Prologue.Before(confined, CheckFile, path), result =>
+        var confined = Confinement.Apply(spec, call.Process, group?.ActionGroup);
+        children.Run(Prologue.Prepend(confined, CheckFileScript, path), result =>
         {
             var isMissing =
-                result.End == ChildEnd.NotStarted && result.Error.EndsWith(Missing, StringComparison.Ordinal);
+                result.End == ChildEnd.NotStarted && result.Error.EndsWith(NotInstalledText, StringComparison.Ordinal);
             var run = isMissing
-                ? NotInstalled(path)
-                : AgentRun.Of(call, parameters.Redact(result), Stopwatch.GetElapsedTime(asked));
-            if (group is null) done(run);
-            else _ = group.EndAsync(call.Action, run, done);
+                ? CreateNotInstalledResult(path)
+                : AgentRun.FromChildResult(call, parameters.Redact(result), Stopwatch.GetElapsedTime(startedAt));
+            if (group is null) onCompleted(run);
+            else _ = group.EndAsync(call.Action, run, onCompleted);
         });
     }
 
-    private static AgentRun NotInstalled(string path) =>
-        new(AgentOutcome.Exited, AgentVerdict.NotInstalled, $"{path} {Missing}", Output: "", TimeSpan.Zero);
+    private static AgentRun CreateNotInstalledResult(string path) =>
+        new(AgentOutcome.Exited, AgentVerdict.NotInstalled, $"{path} {NotInstalledText}", Output: "", TimeSpan.Zero);
 
     public Task<AgentRun> RunAsync(AgentInvocation call)
     {
@@ -149,7 +153,8 @@ internal sealed class AgentHost(
         var faults = new List<string>();
         var description = default(AgentDescription?);
         if (!run.HasExited(AgentVerdict.Success)) faults.Add($"meta-data: {run}");
-        else if (run.Output.Length >= MaxMetaData) faults.Add($"its meta-data is longer than {MaxMetaData >> 20} MiB");
+        else if (run.Output.Length >= MaxMetaDataBytes)
+            faults.Add($"its meta-data is longer than {MaxMetaDataBytes >> 20} MiB");
         else description = MetaDataReader.Read(run.Output, faults);
         return new DescribedAgent(agent, description, faults);
     }

@@ -23,15 +23,16 @@ public sealed record AgentName(string Provider, string Type, bool IsService = fa
     /// </summary>
     public static AgentName? TryParse(string name) => name.Split(':') switch
     {
-        ["ocf", var provider, var type] when IsPlain(provider) && IsPlain(type) => new AgentName(provider, type),
-        ["systemd" or "lsb" or "service", var service] when IsPlain(service) =>
+        ["ocf", var provider, var type] when IsSafePathSegment(provider) && IsSafePathSegment(type) =>
+            new AgentName(provider, type),
+        ["systemd" or "lsb" or "service", var service] when IsSafePathSegment(service) =>
             new AgentName(name.Split(':')[0], service, IsService: true),
         _ => null,
     };
 
     public override string ToString() => IsService ? $"{Provider}:{Type}" : $"ocf:{Provider}:{Type}";
 
-    internal string PathUnder(string ocfRoot) => Path.Combine(ocfRoot, "resource.d", Provider, Type);
+    internal string GetPathUnder(string ocfRoot) => Path.Combine(ocfRoot, "resource.d", Provider, Type);
 
-    private static bool IsPlain(string part) => part.Length > 0 && part[0] != '.' && !part.Contains('/');
+    private static bool IsSafePathSegment(string part) => part.Length > 0 && part[0] != '.' && !part.Contains('/');
 }

@@ -18,20 +18,20 @@ public sealed record AgentRun(
     /// <summary>The prefix with which agents mark a human-readable reason on standard error.</summary>
     internal const string ReasonPrefix = "ocf-exit-reason:";
 
-    private const int MaxReason = 400;
+    private const int MaxReasonLength = 400;
     private const string ErrorMark = "ERROR:";
 
-    private static readonly string[] ChatterMarks = ["INFO:", "DEBUG:"];
+    private static readonly string[] InformationalMarks = ["INFO:", "DEBUG:"];
 
     /// <summary>
     /// The end of both outputs, kept as evidence. Standard error comes last, so it is the last to be cut off.
     /// </summary>
-    internal string Tail
+    internal string OutputTail
     {
         get
         {
-            var both = $"{Output.TrimEnd()}\n{Error}".Trim();
-            return both.Length > TraceEntry.MaxLength ? both[^TraceEntry.MaxLength..] : both;
+            var combined = $"{Output.TrimEnd()}\n{Error}".Trim();
+            return combined.Length > TraceEntry.MaxLength ? combined[^TraceEntry.MaxLength..] : combined;
         }
     }
 
@@ -50,7 +50,7 @@ public sealed record AgentRun(
             // The logging function of the standard agents puts a time stamp before the mark.
             if (line is not null)
                 return Shorten(line.AsSpan(line.IndexOf(ErrorMark, StringComparison.Ordinal) + ErrorMark.Length));
-            return Shorten(Array.FindLast(lines, each => !ChatterMarks.Any(each.Contains)));
+            return Shorten(Array.FindLast(lines, each => !InformationalMarks.Any(each.Contains)));
         }
     }
 
@@ -61,21 +61,21 @@ public sealed record AgentRun(
     /// <summary>Describes how the agent ended.</summary>
     public override string ToString()
     {
-        var how = Outcome switch
+        var summary = Outcome switch
         {
             AgentOutcome.Exited => $"exit code {ExitCode.ToString(CultureInfo.InvariantCulture)}",
             AgentOutcome.CouldNotRun => "could not be run",
             AgentOutcome.TimedOut => "out of time, killed",
             _ => "ended by a signal",
         };
-        return Reason == "" || Outcome is AgentOutcome.TimedOut ? how : $"{how}: {Reason}";
+        return Reason == "" || Outcome is AgentOutcome.TimedOut ? summary : $"{summary}: {Reason}";
     }
 
-    internal static AgentRun Of(AgentInvocation call, ChildResult result, TimeSpan took)
+    internal static AgentRun FromChildResult(AgentInvocation call, ChildResult result, TimeSpan took)
     {
         var (outcome, reason) = result.End switch
         {
-            ChildEnd.Exited => (AgentOutcome.Exited, ReasonIn(result.Error)),
+            ChildEnd.Exited => (AgentOutcome.Exited, ParseExitReason(result.Error)),
             ChildEnd.TimedOut => (
                 AgentOutcome.TimedOut,
                 string.Create(CultureInfo.InvariantCulture, $"no answer in {call.Timeout.TotalMilliseconds:F0} ms")),
@@ -89,11 +89,11 @@ public sealed record AgentRun(
     /// <summary>
     /// Returns the last reason that the agent printed, or an empty string. Earlier ones come from intermediate checks.
     /// </summary>
-    private static string ReasonIn(string error)
+    private static string ParseExitReason(string error)
     {
-        var at = error.LastIndexOf(ReasonPrefix, StringComparison.Ordinal);
-        if (at < 0) return "";
-        var line = error.AsSpan(at + ReasonPrefix.Length);
+        var prefixIndex = error.LastIndexOf(ReasonPrefix, StringComparison.Ordinal);
+        if (prefixIndex < 0) return "";
+        var line = error.AsSpan(prefixIndex + ReasonPrefix.Length);
         var end = line.IndexOf('\n');
         return Shorten(end >= 0 ? line[..end] : line);
     }
@@ -101,6 +101,6 @@ public sealed record AgentRun(
     private static string Shorten(ReadOnlySpan<char> line)
     {
         line = line.Trim();
-        return PlainText.Line(line[..Math.Min(line.Length, MaxReason)].ToString());
+        return PlainText.CleanLine(line[..Math.Min(line.Length, MaxReasonLength)].ToString());
     }
 }

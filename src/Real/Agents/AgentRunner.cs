@@ -9,25 +9,25 @@ namespace Ocf.Real;
 /// Runs resource agents on behalf of the node's components, and checks the configured agents and their parameters
 /// (paper 4.4.1).
 /// </summary>
-/// <param name="answer">Delivers an agent's reply to the component that made the call.</param>
-internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost host, AgentRunner.Answer answer)
+/// <param name="onReply">Delivers an agent's reply to the component that made the call.</param>
+internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost host, AgentRunner.Answer onReply)
     : IAgentRunner
 {
     public delegate void Answer(int component, AgentReply reply);
 
     /// <summary>The name of the action that applies changed parameters, in agents older than RA API 1.1.</summary>
-    private const string OldReload = "reload";
+    private const string LegacyReloadAction = "reload";
 
     /// <summary>The exit code <c>OCF_ERR_UNIMPLEMENTED</c>.</summary>
     private const int Unimplemented = 3;
 
     /// <summary>Called when an agent's result shows whether its instance is promoted.</summary>
-    public Action<Resource, bool>? SawRole { get; init; }
+    public Action<Resource, bool>? OnRoleObserved { get; init; }
 
     public ResourceProcesses? Processes { get; init; }
 
     /// <summary>Called when an agent has ended, with the resource, the action, the reply and the duration.</summary>
-    public Action<Resource, AgentAction, AgentReply, TimeSpan>? Ran { get; init; }
+    public Action<Resource, AgentAction, AgentReply, TimeSpan>? OnAgentFinished { get; init; }
 
     public void ApplyConfiguration(ClusterConfiguration next)
     {
@@ -40,16 +40,16 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// Returns a message for each configured agent that is missing or that this node may not run, and one if the
     /// control groups that the configuration asks for cannot be created.
     /// </summary>
-    public IEnumerable<string> Missing()
+    public IEnumerable<string> FindUnavailableAgents()
     {
         if (configuration.Resources.Any(resource => resource.Process.HasCgroup) && !host.CanMakeCgroups())
             yield return "agents in control groups, and runs them without: it needs Linux 5.14 and a writable cgroup2";
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
         {
             if (AgentName.TryParse(resources.Key) is not { } name) continue;
-            if (host.WhyNotRunnable(name) is not { } why) continue;
-            var users = string.Join(", ", resources.Select(resource => resource.Id));
-            yield return $"resource agent {resources.Key}, of {users}: {why}";
+            if (host.WhyNotRunnable(name) is not { } problem) continue;
+            var resourceIds = string.Join(", ", resources.Select(resource => resource.Id));
+            yield return $"resource agent {resources.Key}, of {resourceIds}: {problem}";
         }
     }
 
@@ -57,10 +57,10 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// Returns a message for each configured parameter that its agent does not know, and for each required one that is
     /// missing. A misspelt parameter is better found now than during the failover that needs it.
     /// </summary>
-    /// <param name="doubt">Receives warnings about things that may still work.</param>
-    /// <param name="described">Called with each resource and its agent's description, for further checks.</param>
+    /// <param name="warn">Receives warnings about things that may still work.</param>
+    /// <param name="onDescribed">Called with each resource and its agent's description, for further checks.</param>
     public async Task<IReadOnlyList<string>> FindWrongParametersAsync(
-        Action<string> doubt, Action<Resource, AgentDescription>? described = null)
+        Action<string> warn, Action<Resource, AgentDescription>? onDescribed = null)
     {
         var faults = new List<string>();
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
@@ -68,18 +68,18 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             if (AgentName.TryParse(resources.Key) is not { } name || host.WhyNotRunnable(name) is not null) continue;
             var agent = await host.DescribeAsync(name, AgentHost.DefaultTimeout);
             if (agent.Description is not { } description) continue;
-            var firstWith = new Dictionary<(string Names, string Values), string>();
+            var firstResourceByValue = new Dictionary<(string Names, string Values), string>();
             foreach (var resource in resources)
             {
-                described?.Invoke(resource, description);
+                onDescribed?.Invoke(resource, description);
                 var subject = $"resource agent {resource.Agent}, of {resource.Id}";
                 foreach (var fault in ParameterCheck.FaultsOf(description, resource.Parameters))
                     faults.Add($"{subject}: {fault}");
                 foreach (var each in ParameterCheck.DeprecatedOf(description, resource.Parameters))
-                    doubt($"{subject}: {each}");
-                foreach (var unique in UniqueValuesOf(description, resource))
-                    if (!firstWith.TryAdd(unique, resource.Id))
-                        doubt($"{subject}: {firstWith[unique]} has the same {unique.Names}, "
+                    warn($"{subject}: {each}");
+                foreach (var unique in GetUniqueValues(description, resource))
+                    if (!firstResourceByValue.TryAdd(unique, resource.Id))
+                        warn($"{subject}: {firstResourceByValue[unique]} has the same {unique.Names}, "
                             + "which the agent wants unique");
             }
         }
@@ -87,11 +87,11 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         return faults;
 
         // Returns the names and values of each group of unique parameters, if the resource sets any of them.
-        static IEnumerable<(string Names, string Values)> UniqueValuesOf(AgentDescription agent, Resource resource) =>
-            from names in ParameterCheck.UniqueGroupsOf(agent)
-            let given = names.Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
-            where given.Any(each => each.Key is not null)
-            select (string.Join(" and ", names), string.Join('\0', given));
+        static IEnumerable<(string Names, string Values)> GetUniqueValues(AgentDescription agent, Resource resource) =>
+            from names in ParameterCheck.GetUniqueGroups(agent)
+            let values = names.Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
+            where values.Any(each => each.Key is not null)
+            select (string.Join(" and ", names), string.Join('\0', values));
     }
 
     /// <summary>
@@ -100,14 +100,14 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// </summary>
     public async Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next)
     {
-        var found = new List<string>();
-        foreach (var now in configuration.Resources)
+        var reloadable = new List<string>();
+        foreach (var current in configuration.Resources)
         {
-            var index = next.FindResource(now.Id);
-            if (index >= 0 && await CanReloadAsync(now, next.Resources[index])) found.Add(now.Id);
+            var index = next.FindResource(current.Id);
+            if (index >= 0 && await CanReloadAsync(current, next.Resources[index])) reloadable.Add(current.Id);
         }
 
-        return found;
+        return reloadable;
     }
 
     public void Ask(int component, AgentCall call)
@@ -120,27 +120,27 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     private async Task ReloadAsync(int component, AgentCall call, Resource previous)
     {
         if (await Task.Run(() => CanReloadAsync(previous, call.Definition))) Run(component, call);
-        else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: ""));
+        else onReply(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: ""));
     }
 
-    private async Task<bool> CanReloadAsync(Resource now, Resource next)
+    private async Task<bool> CanReloadAsync(Resource current, Resource next)
     {
-        if (now.HasSameDefinition(next) || AgentName.TryParse(now.Agent) is not { } name) return false;
+        if (current.HasSameDefinition(next) || AgentName.TryParse(current.Agent) is not { } name) return false;
         var described = await host.DescribeAsync(name, AgentHost.DefaultTimeout);
-        return described.Description is { } agent && CanReload(agent, now, next);
+        return described.Description is { } agent && CanReload(agent, current, next);
     }
 
     /// <summary>Whether the agent can apply all changed parameters while the resource runs.</summary>
-    public static bool CanReload(AgentDescription agent, Resource now, Resource next)
+    public static bool CanReload(AgentDescription agent, Resource current, Resource next)
     {
-        string[] changed = [.. NamesOf(now, next).Union(NamesOf(next, now))];
-        if (changed.Length == 0 || !next.HasSameAgent(now)) return false;
-        var offersReload = agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload);
+        string[] changed = [.. GetNamesOnlyInFirst(current, next).Union(GetNamesOnlyInFirst(next, current))];
+        if (changed.Length == 0 || !next.HasSameAgent(current)) return false;
+        var offersReload = agent.Offers(AgentAction.Reload.Word()) || agent.Offers(LegacyReloadAction);
         return offersReload
             && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
-        static IEnumerable<string> NamesOf(Resource one, Resource other) =>
-            one.Parameters.Except(other.Parameters).Select(each => ParameterName.ForAgent(each.Key));
+        static IEnumerable<string> GetNamesOnlyInFirst(Resource first, Resource second) =>
+            first.Parameters.Except(second.Parameters).Select(each => ParameterName.ForAgent(each.Key));
     }
 
     private void Run(int component, AgentCall call)
@@ -148,8 +148,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         var resource = call.Definition;
         if (AgentName.TryParse(resource.Agent) is not { } name)
         {
-            var why = $"{resource.Agent} is no agent: ocf:PROVIDER:TYPE or systemd:NAME";
-            answer(component, new AgentReply(call.Id, AgentOutcome.Exited, AgentVerdict.NotInstalled, why));
+            var problem = $"{resource.Agent} is no agent: ocf:PROVIDER:TYPE or systemd:NAME";
+            onReply(component, new AgentReply(call.Id, AgentOutcome.Exited, AgentVerdict.NotInstalled, problem));
             return;
         }
 
@@ -165,7 +165,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Token = call.Token,
             Nodes = name.IsBuiltIn ? AgentEnvironment.DescribeNodes(configuration) : [],
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
-            Notification = call.News is { } update ? Describe(update, resource) : null,
+            Notification = call.News is { } update ? CreateNotification(update, resource) : null,
         };
         host.Run(invocation, OnEnded);
 
@@ -174,33 +174,35 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             // An older agent knows the reload action only by its old name, so try that.
             if (run.HasExited(Unimplemented) && invocation.Action == AgentAction.Reload.Word())
             {
-                invocation = invocation with { Action = OldReload };
+                invocation = invocation with { Action = LegacyReloadAction };
                 host.Run(invocation, OnEnded);
                 return;
             }
 
-            var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason) { Output = run.Tail };
-            Ran?.Invoke(resource, call.Action, reply, run.Took);
-            var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
-            if (resource.IsPromotable && saysRole)
-                SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
+            var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason) { Output = run.OutputTail };
+            OnAgentFinished?.Invoke(resource, call.Action, reply, run.Took);
+            var revealsRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
+            if (resource.IsPromotable && revealsRole)
+                OnRoleObserved?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
             var reason = ParameterMask.Apply(run.Explanation, [.. resource.Parameters, .. host.Variables]);
-            answer(component, reply with { Reason = reason });
+            onReply(component, reply with { Reason = reason });
             Processes?.OnAgentEnded(call, reply);
         }
     }
 
-    private AgentNotification Describe(PeerNews update, Resource resource)
+    private AgentNotification CreateNotification(PeerNews update, Resource resource)
     {
         // Without a transition, nothing is planned beyond the announced action.
-        var whole = update.Transition
+        var transition = update.Transition
             ?? new(update.Active, update.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
-            resource.Id, configuration.NameOf(node), whole.Active.Contains(node), whole.Promoted.Contains(node),
+            resource.Id, configuration.NameOf(node), transition.Active.Contains(node),
+            transition.Promoted.Contains(node),
             update.Subjects.Contains(node))
         {
             Planned =
-                [.. from each in CloneTransition.Phases where whole.NodesOf(each).Contains(node) select each.Word()],
+                [.. from each in CloneTransition.Phases where transition.NodesOf(each).Contains(node)
+                    select each.Word()],
         });
         return new AgentNotification(update.IsBefore, update.Action.Word(), instances);
     }

@@ -11,11 +11,11 @@ internal static class DlmLaunch
     public const string Helper = "dlm_stonith";
 
     /// <summary>With this argument the helper checks whether the daemon may start.</summary>
-    public const string Check = "--check";
+    public const string CheckArgument = "--check";
 
     // Fails if a dlm_controld already runs on Corosync's own libraries. Debian starts such a daemon at boot, and the
     // agent would adopt it.
-    private const string RejectForeign = """
+    private const string RejectCorosyncDaemonScript = """
         for pid in $(pidof dlm_controld); do
             grep -s /libcpg "/proc/$pid/maps" | grep -qv /ocf/corosync/ || continue
             echo "${OCF_EXIT_REASON_PREFIX}dlm_controld runs on Corosync; run: systemctl disable --now dlm corosync" >&2
@@ -26,7 +26,7 @@ internal static class DlmLaunch
     // Finds Ocf's libraries (first in the folder $1), and appends the daemon's options. The last options win, also over
     // a dlm.conf that is reloaded later. "-s 0" turns off the daemon's startup fencing: Ocf does that itself, and the
     // daemon would fence each member that is in standby.
-    private const string Prepare = $$"""
+    private const string PrepareEnvironmentScript = $$"""
         for libraries in "$1" /usr/local/lib /usr/lib /usr/lib64 ''; do
             [ ! -e "$libraries/ocf/corosync/libcpg.so.4" ] || break
         done
@@ -35,17 +35,17 @@ internal static class DlmLaunch
             echo "${OCF_EXIT_REASON_PREFIX}dlm_controld needs Ocf's C libraries; install libocf1" >&2
             exit 5
         fi
-        {{Helper}} {{Check}} || exit
+        {{Helper}} {{CheckArgument}} || exit
         export LD_LIBRARY_PATH="$libraries/ocf/corosync" OCF_DLM_PEERS=none
         export OCF_RESKEY_args="$OCF_RESKEY_args -f 1 -s 0 --enable_quorum_lockspace 1 --repeat_failed_fencing 1"
         """;
 
     private static string OwnLibraries => Path.GetFullPath("../../lib", AppContext.BaseDirectory);
 
-    public static ChildSpec Before(ChildSpec spec, string action) => action switch
+    public static ChildSpec AddPrologue(ChildSpec spec, string action) => action switch
     {
-        "start" => Prologue.Before(spec, $"{RejectForeign}\n{Prepare}", OwnLibraries),
-        "monitor" => Prologue.Before(spec, RejectForeign),
+        "start" => Prologue.Prepend(spec, $"{RejectCorosyncDaemonScript}\n{PrepareEnvironmentScript}", OwnLibraries),
+        "monitor" => Prologue.Prepend(spec, RejectCorosyncDaemonScript),
         _ => spec,
     };
 }

@@ -13,7 +13,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class ParameterValidator(AgentHost host)
 {
-    private const string Action = "validate-all";
+    private const string ValidateAction = "validate-all";
 
     /// <summary>
     /// The most resources of one change that get <c>validate-all</c>, which costs a process each. The rest are only
@@ -21,40 +21,40 @@ internal sealed class ParameterValidator(AgentHost host)
     /// </summary>
     private const int MaxValidated = 64;
 
-    private const int AtOnce = 8;
+    private const int MaxParallelValidations = 8;
 
     // The exit codes OCF_ERR_ARGS and OCF_ERR_CONFIGURED.
     private const int InvalidArguments = 2;
     private const int NotConfigured = 6;
 
-    public async Task<ChangeInspected> InspectAsync(InspectChange inspect)
+    public async Task<ChangeInspected> InspectAsync(InspectChange request)
     {
         var errors = new List<string>();
         var reloadable = new List<string>();
         var calls = new List<AgentInvocation>();
-        foreach (var users in inspect.Resources.GroupBy(change => change.Next.Agent))
+        foreach (var changes in request.Resources.GroupBy(change => change.Next.Agent))
         {
-            if (AgentName.TryParse(users.Key) is not { IsService: false } name) continue;
+            if (AgentName.TryParse(changes.Key) is not { IsService: false } name) continue;
             if ((await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is not { } agent) continue;
-            foreach (var (now, next) in users)
+            foreach (var (current, next) in changes)
             {
-                var sameAgentDefinition = now?.Agent == next.Agent ? now : null;
-                string[] found = [.. NewFaults(agent, sameAgentDefinition, next)];
-                errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent info {name}"));
-                if (now is not null && AgentRunner.CanReload(agent, now, next)) reloadable.Add(next.Id);
-                if (found.Length == 0 && agent.Offers(Action)) calls.Add(InvocationOf(name, next));
+                var sameAgentDefinition = current?.Agent == next.Agent ? current : null;
+                string[] faults = [.. FindNewFaults(agent, sameAgentDefinition, next)];
+                errors.AddRange(faults.Select(fault => $"{next.Id}: {fault}; see: ocf agent info {name}"));
+                if (current is not null && AgentRunner.CanReload(agent, current, next)) reloadable.Add(next.Id);
+                if (faults.Length == 0 && agent.Offers(ValidateAction)) calls.Add(CreateInvocation(name, next));
             }
         }
 
-        foreach (var some in calls.Take(MaxValidated).Chunk(AtOnce))
+        foreach (var batch in calls.Take(MaxValidated).Chunk(MaxParallelValidations))
         {
-            var runs = await Task.WhenAll(some.Select(host.RunAsync));
+            var runs = await Task.WhenAll(batch.Select(host.RunAsync));
             // Only a rejection counts. Other failures are about this node, such as a volume that is mounted elsewhere.
-            foreach (var (call, run) in some.Zip(runs))
+            foreach (var (call, run) in batch.Zip(runs))
                 if (IsRejection(run)) errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
         }
 
-        return new ChangeInspected(inspect.Id, errors, NodeSet.Empty) { Reloadable = reloadable };
+        return new ChangeInspected(request.Id, errors, NodeSet.Empty) { Reloadable = reloadable };
     }
 
     /// <summary>
@@ -62,19 +62,19 @@ internal sealed class ParameterValidator(AgentHost host)
     /// every copy, and the node that receives the command may have no copy. So each node that runs one asks its agent,
     /// and there "not installed" is an objection too.
     /// </summary>
-    /// <param name="runs">Whether this node runs that resource.</param>
+    /// <param name="isRunningHere">Whether this node runs that resource.</param>
     /// <returns>The first objection; null if there is none.</returns>
     public async Task<string?> FindBrokenDatabaseAsync(
-        ClusterConfiguration now, ClusterConfiguration next, NodeId self, Func<Resource, Task<bool>> runs)
+        ClusterConfiguration current, ClusterConfiguration next, NodeId self, Func<Resource, Task<bool>> isRunningHere)
     {
-        foreach (var (old, database) in ChangeRules.Redefined(now, next))
+        foreach (var (old, database) in ChangeRules.Redefined(current, next))
         {
             if (old is not { IsDatabase: true }) continue;
             if (AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name) continue;
-            var runsHere = DatabaseSettings.Of(database).Admits(now.NameOf(self)) && await runs(old);
+            var runsHere = DatabaseSettings.Of(database).Admits(current.NameOf(self)) && await isRunningHere(old);
             if (!runsHere) continue;
             var nodes = AgentEnvironment.DescribeNodes(next);
-            var run = await host.RunAsync(InvocationOf(name, database) with { Nodes = nodes });
+            var run = await host.RunAsync(CreateInvocation(name, database) with { Nodes = nodes });
             if (IsRejection(run) || run.HasExited(AgentVerdict.NotInstalled))
                 return $"'{database.Id}' could no longer run: {run}";
         }
@@ -89,16 +89,18 @@ internal sealed class ParameterValidator(AgentHost host)
     /// ones. Agents are inexact about types, so a value of the wrong type counts only for a resource that already
     /// exists.
     /// </summary>
-    private static IEnumerable<string> NewFaults(AgentDescription agent, Resource? now, Resource next)
+    private static IEnumerable<string> FindNewFaults(AgentDescription agent, Resource? current, Resource next)
     {
-        return now is null ? ParameterCheck.FaultsOf(agent, next.Parameters) : AllOf(next).Except(AllOf(now));
+        return current is null ? ParameterCheck.FaultsOf(agent, next.Parameters) : FindFaultsAndWarnings(next)
+            .Except(FindFaultsAndWarnings(current));
 
-        IEnumerable<string> AllOf(Resource resource) => ParameterCheck.FaultsOf(agent, resource.Parameters)
-            .Concat(ParameterCheck.DoubtsOf(agent, resource.Parameters));
+        IEnumerable<string> FindFaultsAndWarnings(Resource resource) =>
+            ParameterCheck.FaultsOf(agent, resource.Parameters)
+                .Concat(ParameterCheck.DoubtsOf(agent, resource.Parameters));
     }
 
-    private static AgentInvocation InvocationOf(AgentName name, Resource resource) =>
-        new(name, resource.Id, Action, AgentHost.DefaultTimeout)
+    private static AgentInvocation CreateInvocation(AgentName name, Resource resource) =>
+        new(name, resource.Id, ValidateAction, AgentHost.DefaultTimeout)
         {
             Parameters = resource.Parameters,
             // The control group belongs to the instance that runs.

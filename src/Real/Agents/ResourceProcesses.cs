@@ -18,16 +18,16 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     /// <summary>Starts, keeps or ends a resource's watches, according to the result of an agent's action.</summary>
     public void OnAgentEnded(AgentCall call, AgentReply reply)
     {
-        foreach (var (sign, create) in WatchesOf(call.Definition.Watch))
+        foreach (var (target, create) in ListWatches(call.Definition.Watch))
             lock (_watched)
             {
-                var key = (call.Definition.Id, sign);
+                var key = (call.Definition.Id, target);
                 if (!IsConfigured(key)) continue;
-                var watch = _watched.TryGetValue(key, out var known) ? known.Watch : null;
+                var watch = _watched.TryGetValue(key, out var existing) ? existing.Watch : null;
                 // Any action other than a monitor may have replaced the process.
                 if (call.Action != AgentAction.Monitor) watch?.Dispose();
                 if (!AgentVerdict.LeavesRunning(call.Action, reply)) continue;
-                if (watch is not { IsOver: false }) watch = create().Begin(() => OnEnded(key));
+                if (watch is not { IsOver: false }) watch = create().Start(() => OnWatchEnded(key));
                 _watched[key] = (watch, call.Id);
             }
     }
@@ -41,8 +41,8 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
         {
             configuration = next;
             foreach (var key in _watched.Keys.Where(each => !IsConfigured(each)).ToArray())
-                if (_watched.Remove(key, out var gone))
-                    gone.Watch.Dispose();
+                if (_watched.Remove(key, out var removed))
+                    removed.Watch.Dispose();
         }
     }
 
@@ -53,25 +53,25 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 watch.Dispose();
     }
 
-    private static IEnumerable<(Sign Sign, Func<PassiveWatch> Create)> WatchesOf(WatchOptions watch)
+    private static IEnumerable<(Sign Sign, Func<PassiveWatch> Create)> ListWatches(WatchOptions watch)
     {
         if (watch.PidFile != "")
             yield return (new("its process has ended", watch.PidFile), () => new ProcessWatch(watch.PidFile));
         if (watch.Cgroup != "")
-            yield return (new("its control group is empty", watch.Cgroup), () => PresenceWatch.OfCgroup(watch.Cgroup));
+            yield return (new("its control group is empty", watch.Cgroup), () => PresenceWatch.ForCgroup(watch.Cgroup));
         if (watch.Port != 0)
-            yield return (new("its port is closed", $"{watch.Port}"), () => PresenceWatch.OfPort(watch.Port));
+            yield return (new("its port is closed", $"{watch.Port}"), () => PresenceWatch.ForPort(watch.Port));
         if (watch.File != "")
-            yield return (new("its file has vanished", watch.File), () => PresenceWatch.OfFile(watch.File));
+            yield return (new("its file has vanished", watch.File), () => PresenceWatch.ForFile(watch.File));
     }
 
     private bool IsConfigured((string Resource, Sign Sign) key)
     {
         var index = configuration.FindResource(key.Resource);
-        return index >= 0 && WatchesOf(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
+        return index >= 0 && ListWatches(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
     }
 
-    private void OnEnded((string Resource, Sign Sign) key)
+    private void OnWatchEnded((string Resource, Sign Sign) key)
     {
         lock (_watched)
             if (_watched.GetValueOrDefault(key) is ({ IsOver: true }, var call))
@@ -80,6 +80,6 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
 
     /// <summary>Identifies one watched object of a resource.</summary>
     /// <param name="Reason">The failure reason to report when the object disappears.</param>
-    /// <param name="Place">The file, control group or port.</param>
-    private readonly record struct Sign(string Reason, string Place);
+    /// <param name="Location">The file, control group or port.</param>
+    private readonly record struct Sign(string Reason, string Location);
 }

@@ -25,13 +25,13 @@ internal sealed class Admissions
     /// <summary>
     /// Returns the fingerprints of a cluster's keys, newest first; empty if the cluster is not admitted.
     /// </summary>
-    public string[] KeysOf(string cluster) => _clusters.GetValueOrDefault(cluster, []);
+    public string[] GetKeys(string cluster) => _clusters.GetValueOrDefault(cluster, []);
 
     /// <summary>Replaces the admitted keys of a cluster, and stores the list durably.</summary>
     /// <param name="keys">The fingerprints, newest first. An empty list removes the cluster.</param>
-    public void Set(string cluster, params string[] keys)
+    public void SetKeys(string cluster, params string[] keys)
     {
-        if (keys.SequenceEqual(KeysOf(cluster))) return;
+        if (keys.SequenceEqual(GetKeys(cluster))) return;
         if (keys is []) _clusters.Remove(cluster);
         else _clusters[cluster] = keys;
         var lines = _clusters.Select(each => $"{each.Key} {string.Join(' ', each.Value)}\n");
@@ -42,15 +42,15 @@ internal sealed class Admissions
     /// Checks that a node's key is admitted, and tracks both steps of a key rotation: adding the new key, and dropping
     /// the previous one.
     /// </summary>
-    /// <param name="proved">The fingerprint of the key with which the node has authenticated.</param>
-    public bool Authorise(ArbiterHello hello, string proved)
+    /// <param name="authenticatedKey">The fingerprint of the key with which the node has authenticated.</param>
+    public bool Authorise(ArbiterHello hello, string authenticatedKey)
     {
-        var keys = KeysOf(hello.Cluster);
-        if (!keys.Contains(proved)) return false;
+        var keys = GetKeys(hello.Cluster);
+        if (!keys.Contains(authenticatedKey)) return false;
         var announcesNewKey = !keys.Contains(hello.Fingerprint);
-        var hasFinishedRotation = proved == keys[0] && !hello.HasPreviousKey;
-        if (announcesNewKey) Set(hello.Cluster, hello.Fingerprint, proved);
-        else if (hasFinishedRotation) Set(hello.Cluster, proved);
+        var hasFinishedRotation = authenticatedKey == keys[0] && !hello.HasPreviousKey;
+        if (announcesNewKey) SetKeys(hello.Cluster, hello.Fingerprint, authenticatedKey);
+        else if (hasFinishedRotation) SetKeys(hello.Cluster, authenticatedKey);
         return true;
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Real;
 internal static class ArbiterControl
 {
     private const int MaxClients = 8;
-    private const int MaxRequest = 4096;
+    private const int MaxRequestBytes = 4096;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
@@ -19,18 +19,18 @@ internal static class ArbiterControl
     /// Creates the socket. The caller has locked the directory, so an existing socket was left by a dead arbiter.
     /// </summary>
     public static UnixListener Listen(string directory, NodeLog log) =>
-        new($"{EndPointIn(directory)}") { Warn = why => log.Warning("admin", why) };
+        new($"{GetEndPoint(directory)}") { Warn = why => log.Warning("admin", why) };
 
     /// <summary>Answers requests until it is cancelled, for up to <see cref="MaxClients"/> clients at once.</summary>
     public static Task ServeAsync(
-        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop)
+        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> handleRequest, CancellationToken stop)
     {
-        var workers = Enumerable.Range(0, MaxClients).Select(_ => AcceptClientsAsync(listener, run, stop));
+        var workers = Enumerable.Range(0, MaxClients).Select(_ => AcceptClientsAsync(listener, handleRequest, stop));
         return Task.WhenAny(workers).Unwrap();
     }
 
     private static async Task AcceptClientsAsync(
-        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop)
+        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> handleRequest, CancellationToken stop)
     {
         const int retryDelayMilliseconds = 100;
         while (true)
@@ -38,9 +38,9 @@ internal static class ArbiterControl
             try
             {
                 var client = await listener.AcceptAsync(stop).ConfigureAwait(false);
-                await AnswerAsync(client, run).ConfigureAwait(false);
+                await AnswerAsync(client, handleRequest).ConfigureAwait(false);
             }
-            catch (Exception fault) when (fault is JsonException || ArbiterConnection.IsFault(fault))
+            catch (Exception fault) when (fault is JsonException || ArbiterConnection.IsConnectionError(fault))
             {
                 // The client learns of the failure when its connection closes.
                 await Task.Delay(retryDelayMilliseconds, stop).ConfigureAwait(false);
@@ -51,17 +51,17 @@ internal static class ArbiterControl
     /// <summary>Sends a request to the arbiter that runs in that directory, and returns its answer.</summary>
     /// <returns>Null if the arbiter has ended or hangs, so that the outcome is unknown.</returns>
     /// <exception cref="SocketException">No arbiter runs there, or this user may not reach it.</exception>
-    public static async Task<AdminAnswer?> AskAsync(string directory, AdminRequest request)
+    public static async Task<AdminAnswer?> SendRequestAsync(string directory, AdminRequest request)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        await socket.ConnectAsync(EndPointIn(directory)).ConfigureAwait(false);
+        await socket.ConnectAsync(GetEndPoint(directory)).ConfigureAwait(false);
         using var stream = new NetworkStream(socket);
-        using var limit = new CancellationTokenSource(Timeout);
+        using var deadline = new CancellationTokenSource(Timeout);
         try
         {
             byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(request, AdminJson.Default.AdminRequest), (byte)'\n'];
-            await stream.WriteAsync(line, limit.Token).ConfigureAwait(false);
-            return await JsonSerializer.DeserializeAsync(stream, AdminJson.Default.AdminAnswer, limit.Token)
+            await stream.WriteAsync(line, deadline.Token).ConfigureAwait(false);
+            return await JsonSerializer.DeserializeAsync(stream, AdminJson.Default.AdminAnswer, deadline.Token)
                 .ConfigureAwait(false);
         }
         catch (Exception fault) when (fault is JsonException or IOException or OperationCanceledException)
@@ -70,19 +70,20 @@ internal static class ArbiterControl
         }
     }
 
-    private static async Task AnswerAsync(Socket client, Func<AdminRequest, Task<AdminAnswer>> run)
+    private static async Task AnswerAsync(Socket client, Func<AdminRequest, Task<AdminAnswer>> handleRequest)
     {
         using var stream = new NetworkStream(client, ownsSocket: true);
-        using var limit = new CancellationTokenSource(Timeout);
-        if (await new LineReader(stream, MaxRequest).ReadAsync(limit.Token).ConfigureAwait(false) is not { } line)
+        using var deadline = new CancellationTokenSource(Timeout);
+        if (await new LineReader(stream, MaxRequestBytes).ReadAsync(deadline.Token).ConfigureAwait(false)
+            is not { } line)
             return;
         if (JsonSerializer.Deserialize(line, AdminJson.Default.AdminRequest) is not { } request) return;
-        var answer = await run(request).ConfigureAwait(false);
-        await JsonSerializer.SerializeAsync(stream, answer, AdminJson.Default.AdminAnswer, limit.Token)
+        var answer = await handleRequest(request).ConfigureAwait(false);
+        await JsonSerializer.SerializeAsync(stream, answer, AdminJson.Default.AdminAnswer, deadline.Token)
             .ConfigureAwait(false);
     }
 
-    private static UnixDomainSocketEndPoint EndPointIn(string directory)
+    private static UnixDomainSocketEndPoint GetEndPoint(string directory)
     {
         try
         {

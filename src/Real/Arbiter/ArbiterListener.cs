@@ -30,12 +30,13 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
             try
             {
                 var socket = await listener.AcceptAsync(stop).ConfigureAwait(false);
-                var from = (socket.RemoteEndPoint as IPEndPoint)?.Address;
-                var address = $"{(from is { IsIPv4MappedToIPv6: true } ? from.MapToIPv4() : from)}";
-                var hasRoom = DescriptorLimit.HasRoomFor(socket);
+                var remoteAddress = (socket.RemoteEndPoint as IPEndPoint)?.Address;
+                var address =
+                    $"{(remoteAddress is { IsIPv4MappedToIPv6: true } ? remoteAddress.MapToIPv4() : remoteAddress)}";
+                var hasSpareDescriptors = DescriptorLimit.HasRoomFor(socket);
                 var connection = new ArbiterConnection(socket, time);
                 BeginHandshake(connection, address);
-                _ = Task.Run(() => ServeAsync(connection, address, hasRoom, stop), CancellationToken.None);
+                _ = Task.Run(() => ServeAsync(connection, address, hasSpareDescriptors, stop), CancellationToken.None);
             }
             catch (SocketException fault)
             {
@@ -60,43 +61,49 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
     }
 
     /// <summary>Authenticates a node, and serves its requests until the connection ends.</summary>
-    /// <param name="hasRoom">Whether the process has enough file descriptors left to keep this connection.</param>
-    private async Task ServeAsync(ArbiterConnection connection, string address, bool hasRoom, CancellationToken stop)
+    /// <param name="hasSpareDescriptors">
+    /// Whether the process has enough file descriptors left to keep this connection.
+    /// </param>
+    private async Task ServeAsync(
+        ArbiterConnection connection, string address, bool hasSpareDescriptors, CancellationToken stop)
     {
         RealArbiter.Peer? attached = null;
         try
         {
             using var stopping = stop.Register(() => connection.Close("the arbiter stops"));
-            var peer = await AuthenticateAsync(connection, address, hasRoom).ConfigureAwait(false);
+            var peer = await AuthenticateAsync(connection, address, hasSpareDescriptors).ConfigureAwait(false);
             attached = peer;
             // An empty frame signals acceptance. A refusal would be a frame with its reason.
             connection.Send([]);
-            var who = $"node {peer.Caller.Node.Index} of {peer.Caller.Cluster} at {address}";
-            log.Notice("connection", $"{who} is connected");
+            var peerName = $"node {peer.Caller.Node.Index} of {peer.Caller.Cluster} at {address}";
+            log.Notice("connection", $"{peerName} is connected");
             var reason = await connection.RunAsync(MaxSilence, frame => arbiter.AnswerAsync(peer, frame))
                 .ConfigureAwait(false);
-            log.Notice("connection", $"{who} is disconnected: {reason}");
+            log.Notice("connection", $"{peerName} is disconnected: {reason}");
         }
         catch (Exception fault)
         {
             // Catch everything, so that no peer can stop the arbiter from serving the others.
-            LogRefusal(address, ArbiterConnection.IsFault(fault) ? connection.ReasonOf(fault) : $"{fault}");
+            LogRefusal(
+                address, ArbiterConnection.IsConnectionError(fault) ? connection.GetCloseReason(fault) : $"{fault}");
         }
 
         if (attached is not null) arbiter.Detach(attached);
         connection.Dispose();
     }
 
-    private async Task<RealArbiter.Peer> AuthenticateAsync(ArbiterConnection connection, string address, bool hasRoom)
+    private async Task<RealArbiter.Peer> AuthenticateAsync(
+        ArbiterConnection connection, string address, bool hasSpareDescriptors)
     {
         try
         {
-            using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
-            var proved = await connection.AcceptAsync(identity).ConfigureAwait(false);
+            using var deadline = connection.StartTimeout(ArbiterConnection.HandshakeTimeout);
+            var authenticatedKey = await connection.AcceptAsync(identity).ConfigureAwait(false);
             var hello = ArbiterHello.Parse(await connection.ReadAsync().ConfigureAwait(false));
-            if (hasRoom && hello is not null && arbiter.Attach(connection, hello, proved, address) is { } peer)
+            if (hasSpareDescriptors && hello is not null
+                && arbiter.Attach(connection, hello, authenticatedKey, address) is { } peer)
                 return peer;
-            var refusal = DescribeRefusal(hello, hasRoom);
+            var refusal = DescribeRefusal(hello, hasSpareDescriptors);
             await connection.WriteAsync(Encoding.UTF8.GetBytes(refusal)).ConfigureAwait(false);
             throw new IOException(refusal);
         }
@@ -106,10 +113,11 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         }
     }
 
-    private static string DescribeRefusal(ArbiterHello? hello, bool hasRoom)
+    private static string DescribeRefusal(ArbiterHello? hello, bool hasSpareDescriptors)
     {
         if (hello is null) return $"the arbiter speaks only {ArbiterHello.Protocol}";
-        if (!hasRoom) return "the arbiter keeps its last descriptors for its store; raise LimitNOFILE of its unit";
+        if (!hasSpareDescriptors)
+            return "the arbiter keeps its last descriptors for its store; raise LimitNOFILE of its unit";
         return $"cluster {hello.Cluster} is not admitted with this key; run 'ocf arbiter request' on a node";
     }
 

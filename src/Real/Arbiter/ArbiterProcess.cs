@@ -15,7 +15,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>Reads the key in an arbiter's directory, and generates it first if there is none.</summary>
-    public static TlsIdentity IdentityIn(string directory)
+    public static TlsIdentity LoadOrCreateIdentity(string directory)
     {
         var path = Path.Combine(directory, "key");
         if (!Path.Exists(path)) DurableFile.Replace(path, RandomNumberGenerator.GetBytes(TlsIdentity.SecretBytes));
@@ -26,11 +26,11 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
     }
 
     /// <summary>Runs until it is stopped, or cannot go on. Returns the exit code.</summary>
-    public async Task<int> RunAsync(Task stopped)
+    public async Task<int> RunAsync(Task stopRequested)
     {
         try
         {
-            await ServeAsync(stopped).ConfigureAwait(false);
+            await ServeAsync(stopRequested).ConfigureAwait(false);
             log.Notice("stop", "asked to stop");
             return 0;
         }
@@ -48,30 +48,30 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
         }
     }
 
-    private async Task ServeAsync(Task stopped)
+    private async Task ServeAsync(Task stopRequested)
     {
         using var data = new DataDirectory(directory, "arbiter");
-        var identity = IdentityIn(directory);
+        var identity = LoadOrCreateIdentity(directory);
         using var arbiter = new RealArbiter(directory, Time, log);
         // Wait until this machine has the address to listen on, unless the arbiter is stopped first.
-        var wait = new AddressWait(log, stopped);
+        var wait = new AddressWait(log, stopRequested);
         var hasAddress =
-            await wait.UntilAsync(() => Task.FromResult(AddressWait.WhyAbsent(endPoint))).ConfigureAwait(false);
+            await wait.WaitUntilAsync(() => Task.FromResult(AddressWait.WhyAbsent(endPoint))).ConfigureAwait(false);
         if (!hasAddress) return;
         using var port = Listen();
         using var control = ArbiterControl.Listen(directory, log);
-        using var ending = new CancellationTokenSource();
+        using var shutdown = new CancellationTokenSource();
         log.Notice("start", $"arbiter at {endPoint} with fingerprint {identity.Fingerprint}, data in {directory}");
-        SystemdNotifier.Ready($"arbiter at {endPoint}");
-        var first = await Task.WhenAny(
-            stopped,
+        SystemdNotifier.NotifyReady($"arbiter at {endPoint}");
+        var firstEnded = await Task.WhenAny(
+            stopRequested,
             arbiter.Failed,
-            new ArbiterListener(arbiter, identity, log, Time).RunAsync(port, ending.Token),
-            ArbiterControl.ServeAsync(control, request => AnswerAsync(request, arbiter, identity), ending.Token))
+            new ArbiterListener(arbiter, identity, log, Time).RunAsync(port, shutdown.Token),
+            ArbiterControl.ServeAsync(control, request => AnswerAsync(request, arbiter, identity), shutdown.Token))
             .ConfigureAwait(false);
-        await ending.CancelAsync().ConfigureAwait(false);
+        await shutdown.CancelAsync().ConfigureAwait(false);
         // Rethrow the exception of the task that ended first, if it failed.
-        await first.ConfigureAwait(false);
+        await firstEnded.ConfigureAwait(false);
     }
 
     private Socket Listen()

@@ -26,7 +26,7 @@ internal sealed record ConnectedNode(int Number, string Address);
 internal sealed record GrantedVote(ulong Epoch, int[] Nodes)
 {
     /// <summary>Describes a grant to these members; returns null if there are none.</summary>
-    public static GrantedVote? Of(ViewId view, NodeSet members)
+    public static GrantedVote? FromGrant(ViewId view, NodeSet members)
     {
         var nodes = new List<int>();
         foreach (var node in members) nodes.Add(node.Index);
@@ -42,7 +42,7 @@ internal sealed record GrantedVote(ulong Epoch, int[] Nodes)
 /// </param>
 internal sealed record ReservedTicket(string Name, bool Granted, string? ReservedFor)
 {
-    public static ReservedTicket Of(TicketRecord record) =>
+    public static ReservedTicket FromRecord(TicketRecord record) =>
         new(record.Ticket, record.Term.IsGrant, record.Holder == "" ? null : record.Holder);
 
     public override string ToString() =>

@@ -34,7 +34,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     private readonly ArbiterHost _host;
 
     /// <summary>Completes when all writes of the host are on disk; null while nobody waits for that.</summary>
-    private TaskCompletionSource? _durable;
+    private TaskCompletionSource? _durabilityWaiter;
 
     public RealArbiter(string directory, TimeProvider time, NodeLog log)
     {
@@ -56,27 +56,29 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, fault));
 
     /// <summary>Registers an authenticated connection, and closes an older one if the node has too many.</summary>
-    /// <param name="proved">The fingerprint of the key with which the node has authenticated.</param>
+    /// <param name="authenticatedKey">The fingerprint of the key with which the node has authenticated.</param>
     /// <returns>Null if that key is not admitted for the cluster that the node names.</returns>
-    public Peer? Attach(ArbiterConnection connection, ArbiterHello hello, string proved, string address)
+    public Peer? Attach(ArbiterConnection connection, ArbiterHello hello, string authenticatedKey, string address)
     {
         Peer? peer = null;
-        Step(() =>
+        RunStep(() =>
         {
-            if (!_admissions.Authorise(hello, proved)) return;
+            if (!_admissions.Authorise(hello, authenticatedKey)) return;
             CloseUnadmitted(hello.Cluster);
             var caller = new ArbiterCaller(hello.Cluster, hello.Node);
-            peer = new Peer(connection, caller, proved, address);
+            peer = new Peer(connection, caller, authenticatedKey, address);
             _peers.Add(peer);
-            var own = _peers.FindAll(each => each.Caller == caller);
-            var same = own.FindAll(each => each.Address == address);
-            if (same.Count > MaxConnectionsPerAddress) Close(same[0], "the node has connected again");
-            else if (own.Count > MaxConnectionsPerNode) Close(own[0], "too many machines connect as this node");
+            var nodePeers = _peers.FindAll(each => each.Caller == caller);
+            var sameAddressPeers = nodePeers.FindAll(each => each.Address == address);
+            if (sameAddressPeers.Count > MaxConnectionsPerAddress)
+                Close(sameAddressPeers[0], "the node has connected again");
+            else if (nodePeers.Count > MaxConnectionsPerNode)
+                Close(nodePeers[0], "too many machines connect as this node");
         });
         return peer;
     }
 
-    public void Detach(Peer peer) => Step(() => Close(peer, "the connection was closed"));
+    public void Detach(Peer peer) => RunStep(() => Close(peer, "the connection was closed"));
 
     /// <summary>
     /// Handles one request. Completes only when the answer has been queued, so each connection has at most one request
@@ -86,7 +88,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     {
         var answer = new TaskCompletionSource<byte[]>(TaskCreationOptions.RunContinuationsAsynchronously);
         var (request, fault) = ArbiterFrames.Decode(frame);
-        Step(() =>
+        RunStep(() =>
         {
             // The key may have lost its admission since the frame was read.
             if (peer.Connection.Closed.IsCancellationRequested) return;
@@ -97,20 +99,20 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     }
 
     /// <summary>Admits a cluster with the key of that fingerprint.</summary>
-    /// <param name="replaces">Whether to replace the keys with which the cluster is already admitted.</param>
+    /// <param name="replacesKeys">Whether to replace the keys with which the cluster is already admitted.</param>
     /// <returns>The reason for a refusal; null on success.</returns>
-    public string? Admit(string cluster, string fingerprint, bool replaces)
+    public string? Admit(string cluster, string fingerprint, bool replacesKeys)
     {
         string? refusal = null;
-        Step(() =>
+        RunStep(() =>
         {
-            var keys = _admissions.KeysOf(cluster);
-            if (keys.Contains(fingerprint) && !replaces) return;
-            if (keys is not [] && !replaces)
+            var keys = _admissions.GetKeys(cluster);
+            if (keys.Contains(fingerprint) && !replacesKeys) return;
+            if (keys is not [] && !replacesKeys)
                 refusal = $"a cluster {cluster} is admitted with another key; if this is the same cluster, add --force";
             else if (keys is [] && _admissions.Clusters.Count >= VoteService.MaxClusters)
                 refusal = $"an arbiter serves at most {VoteService.MaxClusters} clusters; remove one first";
-            else _admissions.Set(cluster, fingerprint);
+            else _admissions.SetKeys(cluster, fingerprint);
             CloseUnadmitted(cluster);
         });
         return refusal;
@@ -122,20 +124,20 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     {
         string? refusal = null;
         var durable = Task.CompletedTask;
-        Step(() =>
+        RunStep(() =>
         {
-            if (_admissions.KeysOf(cluster) is [] && _host.Clusters.All(served => served.Name != cluster))
+            if (_admissions.GetKeys(cluster) is [] && _host.Clusters.All(served => served.Name != cluster))
                 refusal = $"no cluster {cluster} is admitted; 'ocf arbiter status' lists those that are";
             else if (!isForced && _peers.Exists(peer => peer.Caller.Cluster == cluster))
                 refusal = $"nodes of {cluster} are connected; remove the arbiter from that cluster and wait a minute, "
                     + "or add --force";
             if (refusal is not null) return;
-            _admissions.Set(cluster);
+            _admissions.SetKeys(cluster);
             CloseUnadmitted(cluster);
             _host.Forget(cluster);
             if (_host.IsDurable) return;
-            _durable ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            durable = _durable.Task;
+            _durabilityWaiter ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            durable = _durabilityWaiter.Task;
         });
         await Task.WhenAny(durable, Failed).ConfigureAwait(false);
         return refusal;
@@ -152,12 +154,12 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             [
                 .. from name in _admissions.Clusters
                    let vote = served.TryGetValue(name, out var cluster)
-                       ? GrantedVote.Of(cluster.GrantedView, cluster.GrantedTo)
+                       ? GrantedVote.FromGrant(cluster.GrantedView, cluster.GrantedTo)
                        : null
                    select new AdmittedCluster(
-                       name, _admissions.KeysOf(name), [.. nodes[name].Distinct()], vote,
-                       [.. _host.TicketsOf(name).Select(ReservedTicket.Of)],
-                       [.. WarningsOf(name, served.GetValueOrDefault(name))]),
+                       name, _admissions.GetKeys(name), [.. nodes[name].Distinct()], vote,
+                       [.. _host.TicketsOf(name).Select(ReservedTicket.FromRecord)],
+                       [.. ListWarnings(name, served.GetValueOrDefault(name))]),
             ];
         }
     }
@@ -170,13 +172,13 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     private static void LogDecision(Record record, NodeLog log)
     {
-        if (record is TicketRecord ticket) log.Notice("ticket", $"{ReservedTicket.Of(ticket)}");
+        if (record is TicketRecord ticket) log.Notice("ticket", $"{ReservedTicket.FromRecord(ticket)}");
         if (record is ArbiterVotesRecord { Ledger.Newest: var grant } votes
-            && GrantedVote.Of(grant.View, grant.Members) is { } vote)
+            && GrantedVote.FromGrant(grant.View, grant.Members) is { } vote)
             log.Notice("quorum", $"{votes.Cluster}: the vote goes to {vote}");
     }
 
-    private IEnumerable<string> WarningsOf(string name, ServedCluster? served)
+    private IEnumerable<string> ListWarnings(string name, ServedCluster? served)
     {
         if (served is { Others: > 0 })
             yield return $"{served.Others + 1} clusters or generations use this name, as after a restore; "
@@ -189,18 +191,18 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     private void Fail(Exception fault) => _failed.TrySetException(fault);
 
-    private void OnDurable(long sequence) => Step(() =>
+    private void OnDurable(long sequence) => RunStep(() =>
     {
         _host.OnDurable(sequence);
         if (!_host.IsDurable) return;
-        _durable?.SetResult();
-        _durable = null;
+        _durabilityWaiter?.SetResult();
+        _durabilityWaiter = null;
     });
 
     /// <summary>
     /// Runs an action on the host under the lock, and then submits its disk writes. Any exception fails the arbiter.
     /// </summary>
-    private void Step(Action step)
+    private void RunStep(Action step)
     {
         lock (_lock)
         {
@@ -220,7 +222,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     private void CloseUnadmitted(string cluster)
     {
-        var keys = _admissions.KeysOf(cluster);
+        var keys = _admissions.GetKeys(cluster);
         foreach (var peer in _peers.FindAll(peer => peer.Caller.Cluster == cluster && !keys.Contains(peer.Fingerprint)))
             Close(peer, "its key is no longer admitted");
     }

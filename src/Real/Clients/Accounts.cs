@@ -13,50 +13,51 @@ internal static unsafe partial class Accounts
     /// <summary>
     /// The offset of the id in <c>struct group</c> and <c>struct passwd</c>, after the name and the password.
     /// </summary>
-    private const int NumberAt = 16;
+    private const int IdOffset = 16;
 
-    private const int MaxEntry = 16 << 20;
+    private const int MaxBufferBytes = 16 << 20;
 
     /// <summary>The error <c>ERANGE</c>: the buffer is too small for the entry.</summary>
-    private const int TooSmall = 34;
+    private const int BufferTooSmallError = 34;
 
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LaterTimeout = TimeSpan.FromMilliseconds(200);
-    private static readonly Dictionary<string, Question> Questions = [];
+    private static readonly Dictionary<string, CacheEntry> Cache = [];
 
     /// <summary>One of the C library's reentrant lookups, such as <c>getpwnam_r</c>, with its key bound.</summary>
     private delegate int Query(byte* entry, byte* buffer, nuint length, out byte* found);
 
     /// <summary>The name of this process's user, or else its number.</summary>
-    public static string OwnName => Ask("own", () => new(Name: Environment.UserName))?.Name is { Length: > 0 } name
-        ? name
-        : $"{Libc.EffectiveUser()}";
+    public static string CurrentUserName =>
+        LookUpCached("own", () => new(Name: Environment.UserName))?.Name is { Length: > 0 } name
+            ? name
+            : $"{Libc.EffectiveUser()}";
 
     /// <summary>
     /// Sets <c>HOME</c> if it is missing. For TLS, .NET looks for certificate stores in the home directory. Without
     /// <c>HOME</c> it asks the directory service for that, and throws for a dynamic user.
     /// </summary>
-    public static void SpareHomeLookup()
+    public static void EnsureHomeVariable()
     {
         if (Environment.GetEnvironmentVariable("HOME") is null or "")
             Environment.SetEnvironmentVariable("HOME", "/nonexistent");
     }
 
     /// <summary>Looks up an account by name. Returns null if the directory service has never answered.</summary>
-    public static Account? FindGroup(string name) => Ask($"group {name}", () => Read(
+    public static Account? FindGroup(string name) => LookUpCached($"group {name}", () => RunQuery(
         (byte* entry, byte* buffer, nuint length, out byte* found) =>
             GetGroup(name, entry, buffer, length, out found)));
 
     /// <inheritdoc cref="FindGroup"/>
-    public static Account? FindUser(string name) => Ask($"user {name}", () => Read(
+    public static Account? FindUser(string name) => LookUpCached($"user {name}", () => RunQuery(
         (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(name, entry, buffer, length, out found)));
 
     /// <summary>The name of a user, or else its number.</summary>
-    public static string NameOf(uint user)
+    public static string GetUserName(uint user)
     {
         Query query = (byte* entry, byte* buffer, nuint length, out byte* found) =>
             GetUser(user, entry, buffer, length, out found);
-        var account = Ask($"uid {user}", () => Read(query));
+        var account = LookUpCached($"uid {user}", () => RunQuery(query));
         return account is { Name: not "" and var name } ? name : $"{user}";
     }
 
@@ -65,39 +66,39 @@ internal static unsafe partial class Accounts
     /// it only during a short time after it began.
     /// </summary>
     /// <param name="lookUp">Returns null if it has failed.</param>
-    internal static Account? Ask(string key, Func<Account?> lookUp)
+    internal static Account? LookUpCached(string key, Func<Account?> lookUp)
     {
-        Question? question;
-        lock (Questions)
+        CacheEntry? cached;
+        lock (Cache)
         {
-            if (!Questions.TryGetValue(key, out question))
+            if (!Cache.TryGetValue(key, out cached))
             {
-                question = new Question();
-                Questions[key] = question;
+                cached = new CacheEntry();
+                Cache[key] = cached;
             }
 
-            if (question.Lookup.IsCompleted) question.Begin(lookUp);
+            if (cached.Lookup.IsCompleted) cached.StartLookup(lookUp);
         }
 
-        var timeout = question.Last is null ? FirstTimeout : LaterTimeout;
-        var left = timeout - Stopwatch.GetElapsedTime(question.Began);
-        if (left > TimeSpan.Zero) Task.WaitAny([question.Lookup], left);
-        return question.Last;
+        var timeout = cached.LastResult is null ? FirstTimeout : LaterTimeout;
+        var remaining = timeout - Stopwatch.GetElapsedTime(cached.StartedAt);
+        if (remaining > TimeSpan.Zero) Task.WaitAny([cached.Lookup], remaining);
+        return cached.LastResult;
     }
 
     /// <summary>Runs a query with ever larger buffers until the entry fits. Returns null if the lookup fails.</summary>
-    private static Account? Read(Query query)
+    private static Account? RunQuery(Query query)
     {
         // Large enough for a struct passwd or a struct group. Both start with a pointer to the name.
         var entry = stackalloc byte[64];
-        for (var length = 4096; length <= MaxEntry; length *= 4)
+        for (var length = 4096; length <= MaxBufferBytes; length *= 4)
         {
             fixed (byte* buffer = new byte[length])
             {
                 var error = query(entry, buffer, (nuint)length, out var found);
                 if (error == 0 && found is null) return new Account();
-                if (error == 0) return new(*(uint*)(found + NumberAt), Marshal.PtrToStringUTF8(*(nint*)found) ?? "");
-                if (error != TooSmall) break;
+                if (error == 0) return new(*(uint*)(found + IdOffset), Marshal.PtrToStringUTF8(*(nint*)found) ?? "");
+                if (error != BufferTooSmallError) break;
             }
         }
 
@@ -114,19 +115,19 @@ internal static unsafe partial class Accounts
     private static partial int GetUser(uint user, byte* entry, byte* buffer, nuint length, out byte* found);
 
     /// <summary>The running or last lookup of one key, and the last successful result.</summary>
-    private sealed class Question
+    private sealed class CacheEntry
     {
         public Task Lookup { get; private set; } = Task.CompletedTask;
 
-        public long Began { get; private set; }
+        public long StartedAt { get; private set; }
 
-        public Account? Last { get; private set; }
+        public Account? LastResult { get; private set; }
 
-        public void Begin(Func<Account?> lookUp)
+        public void StartLookup(Func<Account?> lookUp)
         {
-            Began = Stopwatch.GetTimestamp();
+            StartedAt = Stopwatch.GetTimestamp();
             Lookup = Task.Factory.StartNew(
-                () => Last = lookUp() ?? Last, CancellationToken.None, TaskCreationOptions.LongRunning,
+                () => LastResult = lookUp() ?? LastResult, CancellationToken.None, TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);
         }
     }

@@ -16,23 +16,23 @@ namespace Ocf.Real;
 /// <param name="post">Delivers an event to the components, on the node's thread.</param>
 /// <param name="call">Runs an action on the node's thread.</param>
 internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller poller, Codec codec, Stack stack)
-    : IClients, IGathering
+    : IClients, IBatchingPort
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan CongestionPollInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly ConcurrentDictionary<ulong, IClientSession> _sessions = new();
 
     /// <summary>Whether any component subscribes to <see cref="CallEnded"/>.</summary>
-    private readonly bool _isEndHeard = stack.Routes.HearersOf(typeof(CallEnded)).Length > 0;
+    private readonly bool _hasCallEndedSubscriber = stack.Routes.HearersOf(typeof(CallEnded)).Length > 0;
     private readonly List<ClientSession> _unflushed = [];
-    private long _lastSession;
-    private long _admitted;
+    private long _lastSessionId;
+    private long _admittedCount;
     private volatile bool _isCongested;
 
     public IMessageReader Codec => codec;
 
     /// <summary>Whether the node's queue is so full that the next request must wait in its socket.</summary>
-    public Func<bool> IsCrowded { get; init; } = () => false;
+    public Func<bool> IsNodeQueueFull { get; init; } = () => false;
 
     /// <summary>Generates the XML for <see cref="GetCib"/>. If null, the answer is empty.</summary>
     public Func<SchedulerInput, string>? WriteCib { get; set; }
@@ -58,23 +58,23 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// <returns>The session id to use in its calls.</returns>
     public ulong Open(IClientSession session)
     {
-        var id = (ulong)Interlocked.Increment(ref _lastSession);
+        var id = (ulong)Interlocked.Increment(ref _lastSessionId);
         _sessions[id] = session;
         return id;
     }
 
     /// <summary>Serves one client until it disconnects, stops reading for too long, or the node stops.</summary>
-    /// <param name="onAsked">Called for each request of the client, before it is handled.</param>
+    /// <param name="onRequest">Called for each request of the client, before it is handled.</param>
     public async Task ServeAsync(
-        Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
+        Socket client, ClientAccess? access, Action<ProgramCalls> onRequest, CancellationToken stopping)
     {
-        var id = (ulong)Interlocked.Increment(ref _lastSession);
+        var id = (ulong)Interlocked.Increment(ref _lastSessionId);
         var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote)
         {
             Caller = PeerAccess.Describe(client),
         };
         using var watched = new WatchedSocket(poller, client, stopping);
-        var session = new ClientSession(this, client, watched, calls, onAsked)
+        var session = new ClientSession(this, client, watched, calls, onRequest)
         {
             MayUse = access >= ClientAccess.Use,
             MayAdminister = access >= ClientAccess.Administer,
@@ -95,7 +95,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// Schedules the session's answers to be written at the end of this turn of the node's event loop. Called on the
     /// node's thread.
     /// </summary>
-    public void FlushSoon(ClientSession session) => _unflushed.Add(session);
+    public void ScheduleFlush(ClientSession session) => _unflushed.Add(session);
 
     public void Flush()
     {
@@ -104,16 +104,16 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     }
 
     /// <summary>Posts a client's request, or the end of its call, to the components.</summary>
-    public void Post(Event heard)
+    public void Post(Event clientEvent)
     {
-        if (heard is not CallEnded || _isEndHeard) post(heard);
+        if (clientEvent is not CallEnded || _hasCallEndedSubscriber) post(clientEvent);
     }
 
     /// <summary>
     /// Completes when the node's thread has processed everything posted so far. Sessions wait for this, so that a
     /// client cannot fill that thread's queue.
     /// </summary>
-    public Task CatchUpAsync()
+    public Task WaitForNodeThreadAsync()
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         call(done.SetResult);
@@ -125,16 +125,16 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// The request waits in its socket instead of being refused, because it may be part of a message whose other parts
     /// were accepted.
     /// </summary>
-    public async ValueTask AdmitAsync(CancellationToken stopping)
+    public async ValueTask WaitUntilUncongestedAsync(CancellationToken stopping)
     {
         // Check the components only once per batch of requests, because that needs the node's thread.
-        var requestCount = Interlocked.Increment(ref _admitted);
+        var requestCount = Interlocked.Increment(ref _admittedCount);
         if (requestCount % ProgramCalls.MaxOpen == 0) call(CheckBacklogs);
         while (_isCongested)
         {
-            await Task.Delay(Pause, stopping).ConfigureAwait(false);
+            await Task.Delay(CongestionPollInterval, stopping).ConfigureAwait(false);
             call(CheckBacklogs);
-            await CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
+            await WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
         }
     }
 
@@ -156,7 +156,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// Generates the CIB on the thread pool and sends it in parts. On the node's thread, the XML of a large cluster
     /// would delay heartbeats.
     /// </summary>
-    private void SendCib(IClientSession session, ClientCall asked, Func<string> write) =>
+    private void SendCib(IClientSession session, ClientCall clientCall, Func<string> write) =>
         _ = Task.Run(() =>
         {
             var parts = Encoding.UTF8.GetBytes(write()).Chunk(CibPart.MaxBytes).ToList();
@@ -165,7 +165,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
                 foreach (var part in parts)
                 {
                     var isLast = part == parts[^1];
-                    session.Notify(new Answered(asked, new CibPart(new Payload(part)), isLast), stack.Standing);
+                    session.Notify(new Answered(clientCall, new CibPart(new Payload(part)), isLast), stack.Standing);
                 }
             });
         });

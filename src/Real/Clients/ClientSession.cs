@@ -13,35 +13,35 @@ namespace Ocf.Real;
 /// continues on the thread pool, so access to the calls is locked.
 /// </summary>
 internal sealed class ClientSession(
-    ClientPort port, Socket socket, WatchedSocket watched, ProgramCalls calls, Action<ProgramCalls> onAsked)
+    ClientPort port, Socket socket, WatchedSocket watched, ProgramCalls calls, Action<ProgramCalls> onRequest)
     : IClientSession
 {
     /// <summary>A batch of answers is written as soon as it reaches this size.</summary>
-    private const int MaxGathered = 32 << 10;
+    private const int MaxBatchBytes = 32 << 10;
 
     /// <summary>
     /// The most answers that are batched into one write. The kernel buffers about 280 small writes regardless of their
     /// content, and for a client that never reads it must not hold more answers than <see cref="ProgramCalls"/> does.
     /// </summary>
-    private const int MaxTogether = 3;
+    private const int MaxBatchAnswers = 3;
 
     /// <summary>An answer of at least this many bytes causes the socket's buffer to be enlarged.</summary>
-    private const int LongAnswer = 8 << 10;
+    private const int LongAnswerBytes = 8 << 10;
 
     /// <summary>
     /// A larger buffer is released after use, so that one long answer does not hold memory for the whole session.
     /// </summary>
-    private const int MaxKeptRoom = 256 << 10;
+    private const int MaxRetainedCapacity = 256 << 10;
 
     // Encoded answers, which precede those queued in the calls. The kernel may have accepted the start of the first.
-    private readonly List<byte> _gathered = [];
+    private readonly List<byte> _batch = [];
 
     // Whether the kernel has accepted everything that was written.
     private bool _isIdle = true;
-    private Task _writing = Task.CompletedTask;
-    private int _together;
+    private Task _writeTask = Task.CompletedTask;
+    private int _answersInBatch;
     private bool _hasLongAnswers;
-    private bool _isEnlarged;
+    private bool _isSocketBufferEnlarged;
     private ProgramProcess? _process;
     private LoginUser? _user;
 
@@ -55,44 +55,45 @@ internal sealed class ClientSession(
     /// </summary>
     public bool MayAdminister { get; init; }
 
-    private int MaxFrame => ClientFrames.MaxAsk + (MayAdminister ? ChangeConfiguration.MaxFile : 0);
+    private int MaxFrameBytes => ClientFrames.MaxAsk + (MayAdminister ? ChangeConfiguration.MaxFile : 0);
 
     public async Task ServeAsync(CancellationToken stopping)
     {
         // A socket that blocked would stop the node's thread, which reads and writes it.
         socket.Blocking = false;
-        var frames = new FrameReader(socket, watched, MaxFrame);
-        var isOverrun = false;
+        var frames = new FrameReader(socket, watched, MaxFrameBytes);
+        var isTooLong = false;
         try
         {
-            for (var taken = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; taken++)
+            for (var requestCount = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; requestCount++)
             {
-                onAsked(calls);
+                onRequest(calls);
                 // Move to the thread pool, so that a read-only client uses little of the node's thread.
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-                var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
+                var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var decoded) ? decoded : null;
                 var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
-                isOverrun = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
-                if (isOverrun) break;
+                isTooLong = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
+                if (isTooLong) break;
                 if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // Reading /proc needs locks that the node's thread must not wait for.
-                    _process ??= await Task.Run(() => PeerAccess.ProcessOf(socket), stopping).ConfigureAwait(false);
+                    _process ??= await Task.Run(() => PeerAccess.GetProcess(socket), stopping).ConfigureAwait(false);
                     if (ask.Request is JoinGroup join) ask = ask with { Request = join with { Process = _process } };
-                    if (ask.Request is SayInGroup say) ask = ask with { Request = say with { Process = _process } };
+                    if (ask.Request is SayInGroup send) ask = ask with { Request = send with { Process = _process } };
                 }
 
                 await IdentifyUserAsync(ask, stopping).ConfigureAwait(false);
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
-                    await port.AdmitAsync(stopping).ConfigureAwait(false);
+                    await port.WaitUntilUncongestedAsync(stopping).ConfigureAwait(false);
                 // Otherwise a client could fill the queue by sending a few requests on each of many new connections.
-                if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
+                if (port.IsNodeQueueFull())
+                    await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (!TryHandle(AddAuthor(ask))) break;
-                if (taken % ProgramCalls.MaxOpen == 0)
-                    await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
+                if (requestCount % ProgramCalls.MaxOpen == 0)
+                    await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
 
-            if (isOverrun || frames.IsOverrun) Refuse($"a request has at most {ClientFrames.MaxAsk} bytes");
+            if (isTooLong || frames.IsFrameTooLong) Refuse($"a request has at most {ClientFrames.MaxAsk} bytes");
         }
         finally
         {
@@ -100,7 +101,7 @@ internal sealed class ClientSession(
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             // Send the last answers, such as the reason for the disconnection.
             Flush();
-            await _writing.ConfigureAwait(false);
+            await _writeTask.ConfigureAwait(false);
         }
     }
 
@@ -110,8 +111,8 @@ internal sealed class ClientSession(
         lock (calls)
         {
             if (calls.Answer(answered, standing) is not { } response) return;
-            if (_isIdle) Gather(response);
-            else Pass(calls.Keep(response));
+            if (_isIdle) AddToBatch(response);
+            else PostAndFlush(calls.Keep(response));
         }
     }
 
@@ -120,12 +121,12 @@ internal sealed class ClientSession(
     {
         lock (calls)
             if (_isIdle)
-                _writing = WriteAsync();
+                _writeTask = WriteAsync();
     }
 
     public void Lose(ulong call)
     {
-        lock (calls) Pass(calls.Lose(call));
+        lock (calls) PostAndFlush(calls.Lose(call));
     }
 
     /// <summary>Ends the open calls of a client that has disconnected.</summary>
@@ -138,7 +139,8 @@ internal sealed class ClientSession(
             port.Post(ended[count - 1]);
             // A client with many locks must not keep other clients waiting for all of them.
             if (count % ProgramCalls.MaxWaiting == 0)
-                await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await port.WaitForNodeThreadAsync().WaitAsync(stopping)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -146,52 +148,52 @@ internal sealed class ClientSession(
     private async ValueTask IdentifyUserAsync(ClientAsk? ask, CancellationToken stopping)
     {
         var trustsMonitor = ask?.Request is ClientRequest { TrustsMonitor: true };
-        if (!MayAdminister && trustsMonitor && Delegation.Of(socket) is null)
-            calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping).ConfigureAwait(false);
+        if (!MayAdminister && trustsMonitor && Delegation.FromPeer(socket) is null)
+            calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeer(socket), stopping).ConfigureAwait(false);
 
         if (_user is not null || !MayUse) return;
         var needsLogin =
             ask?.Request is ClientRequest { Audited: not null } or ChangeState { Needs: ClientAccess.Administer };
         if (!needsLogin) return;
-        _user = await LoginUser.OfAsync(socket, MayAdminister).ConfigureAwait(false);
-        calls.Login = _user.Suffix;
+        _user = await LoginUser.IdentifyAsync(socket, MayAdminister).ConfigureAwait(false);
+        calls.Login = _user.AuditSuffix;
     }
 
     /// <summary>Adds the client's identity to a request that records its author.</summary>
     private ClientAsk? AddAuthor(ClientAsk? ask)
     {
-        if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(Sign()) };
+        if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(CreateAuthor()) };
         if (ask?.Request is ChangeConfiguration file)
-            ask = ask with { Request = file with { By = _user?.AddTo(file.By) ?? file.By } };
+            ask = ask with { Request = file with { By = _user?.AppendToAuthor(file.By) ?? file.By } };
         if (ask?.Request is RunProcedure run)
-            ask = ask with { Request = run with { By = _user?.AddTo(run.By) ?? run.By } };
+            ask = ask with { Request = run with { By = _user?.AppendToAuthor(run.By) ?? run.By } };
         return ask;
     }
 
-    private StateAuthor Sign() =>
-        new(_user?.Abridge(calls.Caller) ?? calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+    private StateAuthor CreateAuthor() =>
+        new(_user?.FormatAuthor(calls.Caller) ?? calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
     /// <summary>Adds an answer to the batch, which is written when it is full or the node's turn ends.</summary>
-    private void Gather(ClientTold response)
+    private void AddToBatch(ClientTold response)
     {
-        if (_gathered.Count == 0)
+        if (_batch.Count == 0)
         {
-            _together = 0;
-            port.FlushSoon(this);
+            _answersInBatch = 0;
+            port.ScheduleFlush(this);
         }
 
-        Add(response);
-        _together++;
-        if (_together == MaxTogether || _gathered.Count >= MaxGathered) Flush();
+        AppendEncoded(response);
+        _answersInBatch++;
+        if (_answersInBatch == MaxBatchAnswers || _batch.Count >= MaxBatchBytes) Flush();
     }
 
-    private void Add(ClientTold response)
+    private void AppendEncoded(ClientTold response)
     {
         Span<byte> header = stackalloc byte[ClientFrames.HeaderLength];
         var content = ClientFrames.EncodeForNow(response, header);
-        _hasLongAnswers |= MayUse && content.Length >= LongAnswer;
-        _gathered.AddRange(header);
-        _gathered.AddRange(content);
+        _hasLongAnswers |= MayUse && content.Length >= LongAnswerBytes;
+        _batch.AddRange(header);
+        _batch.AddRange(content);
     }
 
     /// <summary>Handles a request. Returns false if the client must be disconnected.</summary>
@@ -199,20 +201,20 @@ internal sealed class ClientSession(
     {
         lock (calls)
         {
-            Pass(calls.Take(ask));
+            PostAndFlush(calls.Take(ask));
             return !calls.IsHopeless;
         }
     }
 
-    private void Refuse(string why)
+    private void Refuse(string reason)
     {
-        lock (calls) Pass(calls.Refuse(call: 0, ClientStatus.Invalid, why));
+        lock (calls) PostAndFlush(calls.Refuse(call: 0, ClientStatus.Invalid, reason));
     }
 
     /// <summary>Posts the event, if any, to the components, and flushes pending answers to the client.</summary>
-    private void Pass(Event? heard)
+    private void PostAndFlush(Event? clientEvent)
     {
-        if (heard is not null) port.Post(heard);
+        if (clientEvent is not null) port.Post(clientEvent);
         if (calls.HasNews) Flush();
     }
 
@@ -224,8 +226,8 @@ internal sealed class ClientSession(
             while (!TryWriteAll())
                 await watched.WhenWritableAsync().WaitAsync(ProgramCalls.Patience).ConfigureAwait(false);
         }
-        catch (Exception end) when (
-            end is SocketException or OperationCanceledException or ObjectDisposedException or TimeoutException)
+        catch (Exception exception) when (
+            exception is SocketException or OperationCanceledException or ObjectDisposedException or TimeoutException)
         {
             // The client no longer reads. Close the socket, so that the request loop ends too.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
@@ -241,8 +243,8 @@ internal sealed class ClientSession(
         {
             while (true)
             {
-                while (_gathered.Count < MaxGathered && calls.Next() is { } response) Add(response);
-                if (_gathered.Count == 0)
+                while (_batch.Count < MaxBatchBytes && calls.Next() is { } response) AppendEncoded(response);
+                if (_batch.Count == 0)
                 {
                     _isIdle = true;
                     return true;
@@ -250,12 +252,12 @@ internal sealed class ClientSession(
 
                 // One turn of a busy node can produce more than the default socket buffer holds, so without a larger
                 // one the client could never catch up.
-                if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);
-                _isEnlarged = _hasLongAnswers;
-                var sentBytes = Send(CollectionsMarshal.AsSpan(_gathered));
-                _gathered.RemoveRange(0, sentBytes);
-                if (_gathered.Count > 0) return false;
-                if (_gathered.Capacity > MaxKeptRoom) _gathered.TrimExcess();
+                if (_hasLongAnswers && !_isSocketBufferEnlarged) SocketBuffers.Enlarge(socket);
+                _isSocketBufferEnlarged = _hasLongAnswers;
+                var sentBytes = Send(CollectionsMarshal.AsSpan(_batch));
+                _batch.RemoveRange(0, sentBytes);
+                if (_batch.Count > 0) return false;
+                if (_batch.Capacity > MaxRetainedCapacity) _batch.TrimExcess();
             }
         }
     }

@@ -17,11 +17,11 @@ internal sealed partial record Delegation(ClientAccess? Limit, string Name)
     private const string Prefix = "@ocf/";
 
     /// <summary>Parses the address of a peer. Returns null for a peer that acts for itself.</summary>
-    public static Delegation? Of(Socket peer)
+    public static Delegation? FromPeer(Socket peer)
     {
         var address = peer.RemoteEndPoint?.ToString() ?? "";
         if (!address.StartsWith(Prefix, StringComparison.Ordinal)) return null;
-        var parts = Address().Match(address).Groups;
+        var parts = AddressPattern().Match(address).Groups;
         ClientAccess? limit = Enum.TryParse<ClientAccess>(parts[1].Value, ignoreCase: true, out var parsed)
             ? parsed
             : null;
@@ -32,5 +32,5 @@ internal sealed partial record Delegation(ClientAccess? Limit, string Name)
     public ClientAccess? Restrict(ClientAccess? access) => access is null || access < Limit ? access : Limit;
 
     [GeneratedRegex($"^{Prefix}(read|use|administer)/([A-Za-z0-9._-]+)/")]
-    private static partial Regex Address();
+    private static partial Regex AddressPattern();
 }

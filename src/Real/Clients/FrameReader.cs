@@ -9,14 +9,14 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxLength)
 {
-    private const int FirstLength = 512;
+    private const int InitialBufferBytes = 512;
 
-    private byte[] _bytes = new byte[FirstLength];
+    private byte[] _buffer = new byte[InitialBufferBytes];
     private int _begin;
     private int _end;
 
     /// <summary>Whether the client has announced a frame that is longer than the limit.</summary>
-    public bool IsOverrun { get; private set; }
+    public bool IsFrameTooLong { get; private set; }
 
     /// <summary>
     /// Returns the content of the next frame, which is valid until the next call. Returns null if the client has
@@ -25,12 +25,12 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
     public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync()
     {
         if (!await TryFillAsync(ClientFrames.HeaderLength).ConfigureAwait(false)) return null;
-        var length = ClientFrames.LengthOf(_bytes.AsSpan(_begin), maxLength);
-        IsOverrun = length is null;
-        if (length is not { } content) return null;
-        if (!await TryFillAsync(ClientFrames.HeaderLength + content).ConfigureAwait(false)) return null;
-        var frame = _bytes.AsMemory(_begin + ClientFrames.HeaderLength, content);
-        _begin += ClientFrames.HeaderLength + content;
+        var length = ClientFrames.LengthOf(_buffer.AsSpan(_begin), maxLength);
+        IsFrameTooLong = length is null;
+        if (length is not { } contentLength) return null;
+        if (!await TryFillAsync(ClientFrames.HeaderLength + contentLength).ConfigureAwait(false)) return null;
+        var frame = _buffer.AsMemory(_begin + ClientFrames.HeaderLength, contentLength);
+        _begin += ClientFrames.HeaderLength + contentLength;
         return frame;
     }
 
@@ -42,7 +42,7 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
             MakeRoom(needed);
             // Wait even if more data is available, so that each client gets one read per turn of the node.
             await watched.WhenReadableAsync().ConfigureAwait(false);
-            var count = socket.Receive(_bytes.AsSpan(_end), SocketFlags.None, out var error);
+            var count = socket.Receive(_buffer.AsSpan(_end), SocketFlags.None, out var error);
             if (error == SocketError.WouldBlock) continue;
             if (count <= 0) return false;
             _end += count;
@@ -54,9 +54,9 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
     /// <summary>Moves the unread bytes to the start of the buffer, and grows the buffer if it is too small.</summary>
     private void MakeRoom(int needed)
     {
-        var target = needed <= _bytes.Length ? _bytes : new byte[needed + Math.Min(needed, ClientFrames.MaxAsk)];
-        _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
-        _bytes = target;
+        var target = needed <= _buffer.Length ? _buffer : new byte[needed + Math.Min(needed, ClientFrames.MaxAsk)];
+        _buffer.AsSpan(_begin, _end - _begin).CopyTo(target);
+        _buffer = target;
         _end -= _begin;
         _begin = 0;
     }

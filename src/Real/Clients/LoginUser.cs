@@ -12,21 +12,21 @@ namespace Ocf.Real;
 internal sealed record LoginUser(string Login = "", string Sudo = "")
 {
     private const string SudoVariable = "SUDO_USER=";
-    private const int MaxName = 32;
+    private const int MaxNameLength = 32;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The text that follows the user and process in the audit trail, such as <c>login=carol</c>.</summary>
-    public string Suffix =>
+    public string AuditSuffix =>
         (Login == "" ? "" : $" login={Login}") + (Sudo == "" || Sudo == Login ? "" : $" sudo={Sudo}");
 
     /// <summary>Identifies the person at the other end. Both names are empty if the lookup fails or is late.</summary>
     /// <param name="isTrusted">
     /// Only an administrator's environment is read: another user could blame someone else, or make the read hang.
     /// </param>
-    public static async Task<LoginUser> OfAsync(Socket peer, bool isTrusted)
+    public static async Task<LoginUser> IdentifyAsync(Socket peer, bool isTrusted)
     {
-        var lookup = Task.Run(() => Of(PeerAccess.ProcessOf(peer).Id, isTrusted));
+        var lookup = Task.Run(() => ReadFromProcess(PeerAccess.GetProcess(peer).Id, isTrusted));
         await ((Task)lookup).WaitAsync(Timeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return lookup.IsCompletedSuccessfully ? await lookup.ConfigureAwait(false) : new();
     }
@@ -35,7 +35,7 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     /// Appends the person to the author of a revision, as in <c>root@alice(carol)</c>, unless that person is the
     /// author's own user.
     /// </summary>
-    public string AddTo(string author)
+    public string AppendToAuthor(string author)
     {
         var authorUser = author.Split('@')[0];
         var person = new[] { Login, Sudo }.FirstOrDefault(each => each != "" && each != authorUser);
@@ -46,40 +46,40 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     /// Shortens the caller and login to fit the author field of an entry. The process id is dropped first, because the
     /// person is more informative.
     /// </summary>
-    public string Abridge(string caller)
+    public string FormatAuthor(string caller)
     {
-        var fits = caller.Length + Suffix.Length <= PeerAccess.MaxCaller;
-        var text = (fits ? caller : caller.Split(' ')[0]) + Suffix;
-        return text.Length <= PeerAccess.MaxCaller ? text : $"{text[..(PeerAccess.MaxCaller - 3)]}...";
+        var fits = caller.Length + AuditSuffix.Length <= PeerAccess.MaxCallerLength;
+        var text = (fits ? caller : caller.Split(' ')[0]) + AuditSuffix;
+        return text.Length <= PeerAccess.MaxCallerLength ? text : $"{text[..(PeerAccess.MaxCallerLength - 3)]}...";
     }
 
-    private static LoginUser Of(int process, bool isTrusted)
+    private static LoginUser ReadFromProcess(int process, bool isTrusted)
     {
         // If /proc belongs to another PID namespace, the id names a different process there.
         if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return new();
         // The login id of a process that belongs to no login session is uint.MaxValue.
-        var hasLogin = uint.TryParse(Read(process, "loginuid"), CultureInfo.InvariantCulture, out var user)
+        var hasLogin = uint.TryParse(ReadProcFile(process, "loginuid"), CultureInfo.InvariantCulture, out var user)
             && user != uint.MaxValue;
-        var login = hasLogin ? Accounts.NameOf(user) : "";
-        var environment = isTrusted ? Read(process, "environ") : "";
-        var sudo = environment.Split('\0')
+        var login = hasLogin ? Accounts.GetUserName(user) : "";
+        var environment = isTrusted ? ReadProcFile(process, "environ") : "";
+        var sudoEntry = environment.Split('\0')
             .FirstOrDefault(each => each.StartsWith(SudoVariable, StringComparison.Ordinal), SudoVariable);
-        return new(AsWord(login), AsWord(sudo[SudoVariable.Length..]));
+        return new(Sanitize(login), Sanitize(sudoEntry[SudoVariable.Length..]));
     }
 
     /// <summary>
     /// Shortens a name, and replaces each character that could break a <c>key=value</c> field of the audit trail.
     /// </summary>
-    private static string AsWord(string name) =>
-        string.Concat(name.Take(MaxName).Select(each => each is > '"' and <= '~' and not '=' ? each : '_'));
+    private static string Sanitize(string name) =>
+        string.Concat(name.Take(MaxNameLength).Select(each => each is > '"' and <= '~' and not '=' ? each : '_'));
 
-    private static string Read(int process, string file)
+    private static string ReadProcFile(int process, string file)
     {
         try
         {
             return File.ReadAllText($"/proc/{process}/{file}");
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return "";
         }

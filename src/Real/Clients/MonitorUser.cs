@@ -13,6 +13,6 @@ internal static class MonitorUser
     /// Whether the peer runs as the monitor's user. This may wait briefly for a directory service, so never call it on
     /// the node's thread.
     /// </summary>
-    public static bool IsPeerOf(Socket peer) =>
-        Accounts.FindUser(AlertBroker.MonitorUser)?.Number == PeerAccess.UserOf(peer).Id;
+    public static bool IsPeer(Socket peer) =>
+        Accounts.FindUser(AlertBroker.MonitorUser)?.Number == PeerAccess.GetUser(peer).Id;
 }

@@ -14,98 +14,100 @@ internal sealed class PeerAccess
 {
     // The socket options SOL_SOCKET, SO_PEERCRED and SO_PEERGROUPS.
     private const int SocketLevel = 1;
-    private const int Credentials = 17;
+    private const int PeerCredentialsOption = 17;
     private const int Groups = 59;
 
     // The size of struct ucred, and the offsets of the user id and the group id. The process id comes first.
     private const int CredentialsSize = 12, UserIdOffset = 4, GroupIdOffset = 8;
 
-    private const int MostGroups = 1024;
+    private const int MaxGroups = 1024;
 
     /// <summary>The maximum length of a caller's description, which must fit <see cref="StateAuthor.User"/>.</summary>
-    public const int MaxCaller = 32;
+    public const int MaxCallerLength = 32;
 
-    private readonly uint _self = Libc.EffectiveUser();
+    private readonly uint _nodeUserId = Libc.EffectiveUser();
     private readonly List<(ClientAccess Access, uint Group)> _allowed = [];
 
-    /// <param name="complain">
+    /// <param name="warn">
     /// Receives a warning for each group that this machine lacks. Such a group grants nothing. Rejecting the rules
     /// instead would leave earlier ones in force, which may grant more.
     /// </param>
-    public PeerAccess(AccessOptions options, Action<string>? complain = null)
+    public PeerAccess(AccessOptions options, Action<string>? warn = null)
     {
         Options = options;
         // Ordered by decreasing access, so that the first match is the highest.
-        (ClientAccess Access, string Group)[] named =
+        (ClientAccess Access, string Group)[] configuredGroups =
         [
             (ClientAccess.Administer, options.Administer), (ClientAccess.Use, options.Use),
             (ClientAccess.Read, options.Read),
         ];
-        foreach (var (access, group) in named.Where(each => each.Group != ""))
+        foreach (var (access, group) in configuredGroups.Where(each => each.Group != ""))
         {
-            var found = Accounts.FindGroup(group);
-            if (found?.Number is { } number) _allowed.Add((access, number));
-            else if (found is null)
-                complain?.Invoke($"'access' names the group '{group}', and the directory service does not answer: it "
+            var account = Accounts.FindGroup(group);
+            if (account?.Number is { } number) _allowed.Add((access, number));
+            else if (account is null)
+                warn?.Invoke($"'access' names the group '{group}', and the directory service does not answer: it "
                     + "grants nothing until it does");
             else
-                complain?.Invoke(
+                warn?.Invoke(
                     $"'access' names the group '{group}', which this machine lacks: it grants nothing. Add the group");
-            LacksGroup |= found?.Number is null;
+            HasUnknownGroup |= account?.Number is null;
         }
     }
 
     public AccessOptions Options { get; }
 
     /// <summary>Whether a configured group could not be found. A later lookup may find it.</summary>
-    public bool LacksGroup { get; }
+    public bool HasUnknownGroup { get; }
 
     /// <summary>Whether any user besides the node's own may connect.</summary>
-    public bool IsForOthers => _allowed.Count > 0;
+    public bool AllowsOtherUsers => _allowed.Count > 0;
 
     /// <summary>Returns the access of a user; null if the user may do nothing.</summary>
-    public ClientAccess? Of(PeerUser user)
+    public ClientAccess? GetAccess(PeerUser user)
     {
-        var access = Of(user.Id, user.Groups);
+        var access = GetAccess(user.Id, user.Groups);
         return user.Delegation is { } delegation ? delegation.Restrict(access) : access;
     }
 
-    public static PeerUser UserOf(Socket peer)
+    public static PeerUser GetUser(Socket peer)
     {
         Span<byte> credentials = stackalloc byte[CredentialsSize];
-        peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
-        var groups = new byte[sizeof(uint) * MostGroups];
+        peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
+        var groups = new byte[sizeof(uint) * MaxGroups];
         var length = peer.GetRawSocketOption(SocketLevel, Groups, groups);
         var userId = BitConverter.ToUInt32(credentials[UserIdOffset..]);
         var primaryGroup = BitConverter.ToUInt32(credentials[GroupIdOffset..]);
         return new PeerUser(
-            userId, [primaryGroup, .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))], Delegation.Of(peer));
+            userId, [primaryGroup, .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))],
+            Delegation.FromPeer(peer));
     }
 
     /// <summary>Describes the user and process at the other end, in the format of the kernel's audit log.</summary>
     public static string Describe(Socket peer)
     {
         Span<byte> credentials = stackalloc byte[CredentialsSize];
-        peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
-        var actor = Delegation.Of(peer) is { } other ? $"for={other.Name}" : $"pid={BitConverter.ToInt32(credentials)}";
+        peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
+        var actor =
+            Delegation.FromPeer(peer) is { } other ? $"for={other.Name}" : $"pid={BitConverter.ToInt32(credentials)}";
         var caller = $"uid={BitConverter.ToUInt32(credentials[UserIdOffset..])} {actor}";
-        return caller[..Math.Min(caller.Length, MaxCaller)];
+        return caller[..Math.Min(caller.Length, MaxCallerLength)];
     }
 
     /// <summary>Returns the process at the other end; its id is zero for a connection through a gateway.</summary>
-    public static ProgramProcess ProcessOf(Socket peer)
+    public static ProgramProcess GetProcess(Socket peer)
     {
         // The process of a gateway is not that of its client.
-        if (Delegation.Of(peer) is not null) return new ProgramProcess(Id: 0, Start: 0);
+        if (Delegation.FromPeer(peer) is not null) return new ProgramProcess(Id: 0, Start: 0);
         Span<byte> credentials = stackalloc byte[CredentialsSize];
-        peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
+        peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
         var process = BitConverter.ToInt32(credentials);
         return new ProgramProcess(process, ProcessEntry.Find(process)?.Start ?? 0);
     }
 
-    internal ClientAccess? Of(uint user, IReadOnlyList<uint> groups)
+    internal ClientAccess? GetAccess(uint user, IReadOnlyList<uint> groups)
     {
-        if (user == 0 || user == _self) return ClientAccess.Administer;
+        if (user == 0 || user == _nodeUserId) return ClientAccess.Administer;
         foreach (var (access, group) in _allowed)
             if (groups.Contains(group))
                 return access;

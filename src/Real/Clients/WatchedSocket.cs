@@ -18,43 +18,43 @@ internal sealed class WatchedSocket : IDisposable
     private readonly Poller _poller;
     private readonly Socket _socket;
     private readonly long _id;
-    private readonly CancellationTokenRegistration _ending;
-    private TaskCompletionSource? _reader;
-    private TaskCompletionSource? _writer;
+    private readonly CancellationTokenRegistration _cancellationRegistration;
+    private TaskCompletionSource? _readWaiter;
+    private TaskCompletionSource? _writeWaiter;
 
     /// <summary>The events for which the poller currently watches the socket.</summary>
-    private int _armed;
-    private bool _isOver;
+    private int _armedEvents;
+    private bool _isDisposed;
 
     /// <summary>Registers the socket with the poller.</summary>
-    /// <param name="ending">Cancels all waits. Closing the socket does not.</param>
-    public WatchedSocket(Poller poller, Socket socket, CancellationToken ending)
+    /// <param name="cancellation">Cancels all waits. Closing the socket does not.</param>
+    public WatchedSocket(Poller poller, Socket socket, CancellationToken cancellation)
     {
         _poller = poller;
         _socket = socket;
         _id = poller.Watch(socket.SafeHandle, OnReady);
-        _ending = ending.Register(Dispose);
+        _cancellationRegistration = cancellation.Register(Dispose);
     }
 
     /// <summary>Completes when the socket is readable, or the client has disconnected.</summary>
-    public Task WhenReadableAsync() => WaitAsync(ref _reader);
+    public Task WhenReadableAsync() => WaitAsync(ref _readWaiter);
 
-    public Task WhenWritableAsync() => WaitAsync(ref _writer);
+    public Task WhenWritableAsync() => WaitAsync(ref _writeWaiter);
 
     /// <summary>Cancels all waits, and leaves the socket open.</summary>
     public void Dispose()
     {
-        _ending.Unregister();
+        _cancellationRegistration.Unregister();
         TaskCompletionSource? reader, writer;
         using (_gate.Hold())
         {
-            if (_isOver) return;
-            reader = _reader;
-            writer = _writer;
-            _reader = null;
-            _writer = null;
-            _isOver = true;
-            _poller.Forget(_socket.SafeHandle, _id);
+            if (_isDisposed) return;
+            reader = _readWaiter;
+            writer = _writeWaiter;
+            _readWaiter = null;
+            _writeWaiter = null;
+            _isDisposed = true;
+            _poller.Unwatch(_socket.SafeHandle, _id);
         }
 
         reader?.SetCanceled();
@@ -64,7 +64,7 @@ internal sealed class WatchedSocket : IDisposable
     private Task WaitAsync(ref TaskCompletionSource? waiter)
     {
         using var held = _gate.Hold();
-        if (_isOver) throw new OperationCanceledException();
+        if (_isDisposed) throw new OperationCanceledException();
         waiter = new TaskCompletionSource();
         Arm();
         return waiter.Task;
@@ -73,9 +73,9 @@ internal sealed class WatchedSocket : IDisposable
     /// <summary>Makes the poller watch for exactly the events that have a waiter.</summary>
     private void Arm()
     {
-        var awaited = (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable);
-        if (awaited != _armed) _poller.Arm(_socket.SafeHandle, _id, awaited);
-        _armed = awaited;
+        var awaited = (_readWaiter is null ? 0 : Libc.Readable) | (_writeWaiter is null ? 0 : Libc.Writable);
+        if (awaited != _armedEvents) _poller.Arm(_socket.SafeHandle, _id, awaited);
+        _armedEvents = awaited;
     }
 
     private void OnReady(int events)
@@ -86,19 +86,19 @@ internal sealed class WatchedSocket : IDisposable
             using (_gate.Hold())
             {
                 // Another thread may have disposed this since the event, and a forgotten socket cannot be armed.
-                if (_isOver) return;
+                if (_isDisposed) return;
                 // Disarm events that nobody awaits any more, which would otherwise keep waking the node's thread.
                 Arm();
                 // An error or a hang-up wakes both the reader and the writer.
                 if (events != Libc.Writable)
                 {
-                    reader = _reader;
-                    _reader = null;
+                    reader = _readWaiter;
+                    _readWaiter = null;
                 }
                 if (events != Libc.Readable)
                 {
-                    writer = _writer;
-                    _writer = null;
+                    writer = _writeWaiter;
+                    _writeWaiter = null;
                 }
             }
         }

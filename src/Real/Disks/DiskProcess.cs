@@ -15,10 +15,10 @@ namespace Ocf.Real;
 internal sealed class DiskProcess(string program, string path, string lockFile) : ISharedDisk
 {
     // AF_UNIX and SOCK_STREAM.
-    private const int Unix = 1;
-    private const int Stream = 1;
+    private const int UnixFamily = 1;
+    private const int StreamType = 1;
 
-    private const string Here = "/proc/self/cwd/";
+    private const string WorkingDirectoryPrefix = "/proc/self/cwd/";
 
     private readonly Lock _lock = new();
     private Socket? _child;
@@ -39,11 +39,13 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         }
     }
 
-    public long Open() => Ask(DiskRequest.Open, at: 0, written: [], read: []);
+    public long Open() => SendRequest(DiskRequest.Open, at: 0, dataToWrite: [], readBuffer: []);
 
-    public int Read(Span<byte> blocks, long at) => (int)Ask(DiskRequest.Read, at, written: [], blocks);
+    public int Read(Span<byte> blocks, long offset) =>
+        (int)SendRequest(DiskRequest.Read, offset, dataToWrite: [], blocks);
 
-    public void Write(ReadOnlySpan<byte> blocks, long at) => Ask(DiskRequest.Write, at, blocks, read: []);
+    public void Write(ReadOnlySpan<byte> blocks, long offset) =>
+        SendRequest(DiskRequest.Write, offset, blocks, readBuffer: []);
 
     /// <summary>Aborts a pending request. The child exits once the disk has answered it.</summary>
     public void Dispose()
@@ -55,7 +57,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     /// <summary>
     /// Sends a request to the child, and returns the number in its answer. <see cref="DiskServer"/> has the format.
     /// </summary>
-    private long Ask(DiskRequest request, long at, ReadOnlySpan<byte> written, Span<byte> read)
+    private long SendRequest(DiskRequest request, long at, ReadOnlySpan<byte> dataToWrite, Span<byte> readBuffer)
     {
         // Only Open may start a child: a new child in the middle of an exchange might find another device.
         var child = Connect(mayStart: request == DiskRequest.Open);
@@ -64,21 +66,21 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         {
             using var stream = new NetworkStream(child, ownsSocket: false);
             using var reader = new BinaryReader(stream);
-            Span<byte> head = stackalloc byte[1 + sizeof(long) + sizeof(int)];
-            head[0] = (byte)request;
-            BitConverter.TryWriteBytes(head[1..], at);
-            BitConverter.TryWriteBytes(head[^sizeof(int)..], written.Length + read.Length);
-            stream.Write(head);
-            if (!written.IsEmpty) stream.Write(written);
+            Span<byte> header = stackalloc byte[1 + sizeof(long) + sizeof(int)];
+            header[0] = (byte)request;
+            BitConverter.TryWriteBytes(header[1..], at);
+            BitConverter.TryWriteBytes(header[^sizeof(int)..], dataToWrite.Length + readBuffer.Length);
+            stream.Write(header);
+            if (!dataToWrite.IsEmpty) stream.Write(dataToWrite);
             fault = reader.ReadString();
             if (fault == "")
             {
                 var number = reader.ReadInt64();
-                if (request == DiskRequest.Read) stream.ReadExactly(read[..(int)number]);
+                if (request == DiskRequest.Read) stream.ReadExactly(readBuffer[..(int)number]);
                 return number;
             }
         }
-        catch (Exception lost) when (lost is IOException or ObjectDisposedException)
+        catch (Exception exception) when (exception is IOException or ObjectDisposedException)
         {
             Disconnect();
             fault = $"the process that serves {path} has ended";
@@ -93,7 +95,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         lock (_lock)
             if (_child is not null || _isDisposed || !mayStart)
                 return _child ?? throw new IOException($"{path} is closed");
-        var started = Start();
+        var started = StartChild();
         lock (_lock)
         {
             if (!_isDisposed)
@@ -118,39 +120,41 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         child?.Dispose();
     }
 
-    private Socket Start()
+    private Socket StartChild()
     {
-        using var nothing = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
-        Span<int> ends = stackalloc int[2];
-        if (Libc.SocketPair(Unix, Stream | Libc.CloseOnExec, protocol: 0, ends) != 0)
+        using var devNull = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
+        Span<int> socketPair = stackalloc int[2];
+        if (Libc.SocketPair(UnixFamily, StreamType | Libc.CloseOnExec, protocol: 0, socketPair) != 0)
             throw new IOException($"cannot start the process for {path}: {Marshal.GetLastPInvokeErrorMessage()}");
-        string[] runtime =
+        string[] runtimeVariables =
         [
             .. from DictionaryEntry each in Environment.GetEnvironmentVariables()
                where $"{each.Key}".StartsWith("DOTNET_", StringComparison.Ordinal)
                select $"{each.Key}={each.Value}",
         ];
         // The child has another working directory, so resolve a path under /proc/self/cwd here.
-        var full = Path.GetFullPath(path.StartsWith(Here, StringComparison.Ordinal) ? path[Here.Length..] : path);
-        string[] arguments = [DiskServer.Argument, full, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
-        var launch = new Launch(program, arguments, runtime) { Name = "ocf-disk" };
-        var discarded = (int)nothing.DangerousGetHandle();
+        var fullPath = Path.GetFullPath(path.StartsWith(WorkingDirectoryPrefix, StringComparison.Ordinal)
+            ? path[WorkingDirectoryPrefix.Length..]
+            : path);
+        string[] arguments = [DiskServer.Argument, fullPath, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
+        var launch = new Launch(program, arguments, runtimeVariables) { Name = "ocf-disk" };
+        var devNullDescriptor = (int)devNull.DangerousGetHandle();
         Scheduling.Reset();
         // The result is the process id, or else a negated error number.
-        var process = Spawn.Detached(launch, ends[1], discarded, discarded);
-        _ = Libc.Close(ends[1]);
+        var process = Spawn.StartDetached(launch, socketPair[1], devNullDescriptor, devNullDescriptor);
+        _ = Libc.Close(socketPair[1]);
         if (process > 0)
         {
-            new Thread(() => Collect(process)) { Name = "disk child", IsBackground = true }.Start();
-            return new Socket(new SafeSocketHandle(ends[0], ownsHandle: true));
+            new Thread(() => Reap(process)) { Name = "disk child", IsBackground = true }.Start();
+            return new Socket(new SafeSocketHandle(socketPair[0], ownsHandle: true));
         }
 
-        _ = Libc.Close(ends[0]);
+        _ = Libc.Close(socketPair[0]);
         throw new IOException($"cannot start the process for {path}: {Marshal.GetPInvokeErrorMessage(-process)}");
     }
 
     /// <summary>Waits for the child to exit, so that it does not remain as a zombie.</summary>
-    private static void Collect(int process)
+    private static void Reap(int process)
     {
         int result;
         do result = Libc.Wait(process, out _, options: 0);

@@ -30,39 +30,39 @@ internal static class DiskServer
     public static int Run(string path, string lockFile, bool locksMemory)
     {
         using var handle = new SafeFileHandle(0, ownsHandle: false);
-        using var node = new FileStream(handle, FileAccess.ReadWrite, bufferSize: 0);
-        using var reader = new BinaryReader(node);
+        using var nodeStream = new FileStream(handle, FileAccess.ReadWrite, bufferSize: 0);
+        using var reader = new BinaryReader(nodeStream);
         using var disk = new DirectFile(path);
         using var answer = new MemoryStream();
         using var writer = new BinaryWriter(answer);
         Libc.NameThread("ocf-disk");
         if (locksMemory) _ = MemoryLock.Lock();
         var isLocked = lockFile == "";
-        var idle = new Libc.PollEntry { Wanted = Libc.Readable };
+        var requestPoll = new Libc.PollEntry { RequestedEvents = Libc.Readable };
         try
         {
             while (true)
             {
                 // Disposing only closes the disk. The next Open request opens it again.
-                if (Libc.Poll([idle], count: 1, IdleMilliseconds) == 0) disk.Dispose();
+                if (Libc.Poll([requestPoll], count: 1, IdleMilliseconds) == 0) disk.Dispose();
                 var request = (DiskRequest)reader.ReadByte();
-                var at = reader.ReadInt64();
+                var offset = reader.ReadInt64();
                 var length = reader.ReadInt32();
                 using var blocks = new AlignedBlocks(length / DirectFile.BlockLength);
-                if (request == DiskRequest.Write) node.ReadExactly(blocks.Bytes);
+                if (request == DiskRequest.Write) nodeStream.ReadExactly(blocks.Bytes);
                 answer.SetLength(0);
                 try
                 {
-                    if (!isLocked) Lock(lockFile, path);
+                    if (!isLocked) LockDisk(lockFile, path);
                     isLocked = true;
-                    Do(disk, request, at, blocks.Bytes, writer);
+                    Execute(disk, request, offset, blocks.Bytes, writer);
                 }
                 catch (Exception fault) when (fault is not OutOfMemoryException)
                 {
                     writer.Write(fault.Message);
                 }
 
-                answer.WriteTo(node);
+                answer.WriteTo(nodeStream);
             }
         }
         catch (IOException)
@@ -72,22 +72,23 @@ internal static class DiskServer
     }
 
     /// <summary>Executes a request, and writes the answer for its success.</summary>
-    private static void Do(DirectFile disk, DiskRequest request, long at, Span<byte> blocks, BinaryWriter answer)
+    private static void Execute(
+        DirectFile disk, DiskRequest request, long offset, Span<byte> blocks, BinaryWriter answer)
     {
-        var number = 0L;
-        if (request == DiskRequest.Open) number = disk.Open();
-        else if (request == DiskRequest.Read) number = disk.Read(blocks, at);
-        else disk.Write(blocks, at);
+        var result = 0L;
+        if (request == DiskRequest.Open) result = disk.Open();
+        else if (request == DiskRequest.Read) result = disk.Read(blocks, offset);
+        else disk.Write(blocks, offset);
         answer.Write("");
-        answer.Write(number);
-        if (request == DiskRequest.Read) answer.Write(blocks[..(int)number]);
+        answer.Write(result);
+        if (request == DiskRequest.Read) answer.Write(blocks[..(int)result]);
     }
 
     /// <summary>
     /// Locks the disk against other incarnations of this node, whose hung write could otherwise overwrite what this one
     /// writes. The lock is one byte of the lock file for each disk, and is held until the process ends.
     /// </summary>
-    private static void Lock(string lockFile, string path)
+    private static void LockDisk(string lockFile, string path)
     {
         if (!File.Exists(lockFile)) File.Create(lockFile).Dispose();
         var descriptor = Libc.Open(lockFile, Libc.ReadAndWrite);

@@ -6,7 +6,7 @@ namespace Ocf.Real;
 /// <param name="program">The path of the <c>ocf</c> executable.</param>
 internal sealed class SharedDisks(string program, string dataDirectory) : IDisposable
 {
-    private readonly ConcurrentQueue<ISharedDisk> _all = [];
+    private readonly ConcurrentQueue<ISharedDisk> _disks = [];
     private volatile bool _isDisposed;
 
     /// <summary>Adds a disk without blocking: its process starts with the first request.</summary>
@@ -16,7 +16,7 @@ internal sealed class SharedDisks(string program, string dataDirectory) : IDispo
     public ISharedDisk Add(string path, bool isExclusive)
     {
         var disk = new DiskProcess(program, path, isExclusive ? Path.Combine(dataDirectory, "disk-lock") : "");
-        _all.Enqueue(disk);
+        _disks.Enqueue(disk);
         // Dispose may already have run on another thread, and would then have missed this disk.
         if (_isDisposed) Dispose();
         return disk;
@@ -25,6 +25,6 @@ internal sealed class SharedDisks(string program, string dataDirectory) : IDispo
     public void Dispose()
     {
         _isDisposed = true;
-        while (_all.TryDequeue(out var disk)) disk.Dispose();
+        while (_disks.TryDequeue(out var disk)) disk.Dispose();
     }
 }

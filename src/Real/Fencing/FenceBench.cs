@@ -56,7 +56,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     /// <summary>Why this machine cannot use the device, in a sentence; null if nothing is missing.</summary>
     public string? WhyNotUsable(FencingDevice device)
     {
-        using var runner = Runner((_, _) => { });
+        using var runner = CreateRunner((_, _) => { });
         return runner.WhyNotUsable(device);
     }
 
@@ -82,17 +82,17 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     /// </summary>
     internal async Task<ClusterConfiguration> ScopeAsync(params string[] remembered)
     {
-        using var runner = Runner((_, _) => { });
+        using var runner = CreateRunner((_, _) => { });
         return await runner.ScopeAsync(cluster, null, remembered).ConfigureAwait(false);
     }
 
     private async Task<FenceRun> RunAsync(
-        FencingDevice device, NodeId target, PowerAction action, Func<FenceAgent, PowerCall, FenceStep> choose)
+        FencingDevice device, NodeId target, PowerAction action, Func<FenceAgent, PowerCall, FenceStep> chooseStep)
     {
         Invariant.That(!device.IsWatchdog && device.Targets.Contains(target));
-        var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var runner = Runner((_, reply) => answered.SetResult(reply));
-        var began = Stopwatch.GetTimestamp();
+        var replySource = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var runner = CreateRunner((_, reply) => replySource.SetResult(reply));
+        var startedAt = Stopwatch.GetTimestamp();
         var abilities = FenceAbilities.Unknown;
         var call = new PowerCall(Id: 1, device, target, action, device.Timeout)
         {
@@ -101,12 +101,12 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         runner.RunAgent(component: 0, call, agent =>
         {
             // Restart the timing here: a node has the meta-data before it fences, so reading them does not count.
-            began = Stopwatch.GetTimestamp();
+            startedAt = Stopwatch.GetTimestamp();
             abilities = agent.Abilities;
-            return choose(agent, call);
+            return chooseStep(agent, call);
         });
-        var reply = await answered.Task.ConfigureAwait(false);
-        return new FenceRun(reply.Outcome, reply.Reason, Stopwatch.GetElapsedTime(began))
+        var reply = await replySource.Task.ConfigureAwait(false);
+        return new FenceRun(reply.Outcome, reply.Reason, Stopwatch.GetElapsedTime(startedAt))
         {
             IsStateless = reply.IsStateless,
             ForbidsOn = reply.ForbidsOn,
@@ -114,7 +114,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         };
     }
 
-    private FenceRunner Runner(FenceRunner.Answer answer) => new(self: default, cluster, _children, answer)
+    private FenceRunner CreateRunner(FenceRunner.Answer answer) => new(self: default, cluster, _children, answer)
     {
         Folder = folder is null ? FenceRunner.DefaultFolder : Path.GetFullPath(folder),
         MetaData = MetaData,

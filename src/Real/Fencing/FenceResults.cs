@@ -31,7 +31,7 @@ internal static partial class FenceResults
         {
             // Agents also use this exit code for errors, so it means "off" only if the output agrees or shows no error.
             if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, Reason: "");
-            if (!HasComplained(call, result))
+            if (!HasReportedError(call, result))
                 return new(call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         }
 
@@ -44,7 +44,7 @@ internal static partial class FenceResults
     /// while it reports "off", which must not fail a fencing or an unfencing. A check of a power switch can be
     /// stricter, because nothing waits for it.
     /// </summary>
-    private static bool HasComplained(PowerCall call, ChildResult result) =>
+    private static bool HasReportedError(PowerCall call, ChildResult result) =>
         ErrorWord().IsMatch($"{result.Output}\n{result.Error}")
         || (call is { Action: PowerAction.Check, Device.LeavesPower: false } && result.Error.Trim() != "");
 

@@ -16,21 +16,21 @@ namespace Ocf.Real;
 /// a second one. The calling component decides that, because it also runs in the simulator.
 /// </remarks>
 internal sealed class FenceRunner(
-    NodeId self, ClusterConfiguration configuration, ChildRunner children, FenceRunner.Answer answer)
+    NodeId self, ClusterConfiguration configuration, ChildRunner children, FenceRunner.Answer onReply)
     : IPowerSwitch, IDisposable
 {
     /// <summary>The parameter of a watchdog that names its file.</summary>
-    private const string WatchdogFile = "device";
+    private const string WatchdogFileParameter = "device";
 
     /// <summary>The parameter of a poison pill that names the disk or file that all nodes share.</summary>
-    private const string SharedDisk = "disk";
+    private const string SharedDiskParameter = "disk";
 
     private static readonly string[] DefaultEnvironment =
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LC_ALL=C.UTF-8"];
 
     public const string DefaultFolder = "/usr/sbin";
 
-    private readonly ParameterFiles _files = new();
+    private readonly ParameterFiles _parameterFiles = new();
 
     // Both are keyed by path, because the configuration can change: a replaced watchdog is stopped only once its
     // successor runs, and an added node may bring another poison pill disk.
@@ -66,11 +66,11 @@ internal sealed class FenceRunner(
     public string? WhyNotUsable(FencingDevice device)
     {
         string? why;
-        if (device.IsWatchdog) why = HardwareWatchdog.WhyNotUsable(FileOf(device));
-        else if (PathOf(device.Agent) is { } path) why = ProgramFile.WhyNotRunnable(path);
+        if (device.IsWatchdog) why = HardwareWatchdog.WhyNotUsable(GetWatchdogPath(device));
+        else if (GetAgentPath(device.Agent) is { } path) why = ProgramFile.WhyNotRunnable(path);
         else why = "it is no fence agent: fence_NAME or the path of a program";
-        if (device.IsPoisonPill && !File.Exists(ParameterOf(device, SharedDisk)))
-            why = $"'{SharedDisk}' must name a disk or file that all nodes share";
+        if (device.IsPoisonPill && !File.Exists(GetParameter(device, SharedDiskParameter)))
+            why = $"'{SharedDiskParameter}' must name a disk or file that all nodes share";
         return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
     }
 
@@ -80,16 +80,16 @@ internal sealed class FenceRunner(
         var isPillAction = call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check;
         if (device.IsPoisonPill && isPillAction)
         {
-            var pill = _pills.GetOrAdd(ParameterOf(device, SharedDisk) ?? "", CreatePoisonPill);
-            _ = pill.AskAsync(call).ContinueWith(
-                asked => answer(component, asked.Result), TaskContinuationOptions.ExecuteSynchronously);
+            var pill = _pills.GetOrAdd(GetParameter(device, SharedDiskParameter) ?? "", CreatePoisonPill);
+            _ = pill.ExecuteAsync(call).ContinueWith(
+                request => onReply(component, request.Result), TaskContinuationOptions.ExecuteSynchronously);
             return;
         }
 
         if (device.IsWatchdog)
         {
-            var watchdog = _watchdogs.GetOrAdd(FileOf(device), WatchdogThread.Of);
-            watchdog.Ask(call, reply => answer(component, reply));
+            var watchdog = _watchdogs.GetOrAdd(GetWatchdogPath(device), WatchdogThread.ForDevice);
+            watchdog.Ask(call, reply => onReply(component, reply));
             return;
         }
 
@@ -105,9 +105,10 @@ internal sealed class FenceRunner(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
         var agents = AgentScopes.ToDescribe(next, running).Select(device => device.Agent).Distinct().ToList();
-        var read = await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
+        var agentAbilities =
+            await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
         return AgentScopes.Apply(next, running, device => AgentScopes.OrRemembered(
-            read[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
+            agentAbilities[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
             UnfencingAgents.IsLearned(device.Agent)));
     }
 
@@ -115,11 +116,11 @@ internal sealed class FenceRunner(
     /// Returns a device that was assumed to be a power switch because its meta-data could not be read, and has turned
     /// out not to be one; null if there is none.
     /// </summary>
-    public async Task<FencingDevice?> FindMisjudgedAsync()
+    public async Task<FencingDevice?> FindMisclassifiedDeviceAsync()
     {
         foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumed).DistinctBy(each => each.Agent))
         {
-            if (PathOf(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
+            if (GetAgentPath(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
             var abilities = await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false);
             if (abilities.Unfences) return device;
         }
@@ -128,14 +129,14 @@ internal sealed class FenceRunner(
     }
 
     /// <summary>Resolves the device's parameters, gets the agent's abilities, and then runs the agent.</summary>
-    /// <param name="choose">Chooses the action, once the abilities of the agent are known.</param>
-    public void RunAgent(int component, PowerCall call, Func<FenceAgent, FenceStep> choose)
+    /// <param name="chooseStep">Chooses the action, once the abilities of the agent are known.</param>
+    public void RunAgent(int component, PowerCall call, Func<FenceAgent, FenceStep> chooseStep)
     {
         var device = call.Device;
-        if (PathOf(device.Agent) is not { } path)
+        if (GetAgentPath(device.Agent) is not { } path)
         {
             var reason = $"{device.Agent} is no fence agent: fence_NAME or the path of a program";
-            answer(component, new PowerReply(call.Id, PowerOutcome.Failed, reason));
+            onReply(component, new PowerReply(call.Id, PowerOutcome.Failed, reason));
             return;
         }
 
@@ -144,31 +145,32 @@ internal sealed class FenceRunner(
             path, Arguments: [], Environment, Input: "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
         var rules = new FenceParameters(device);
         // Do not read the files of parameters that would be ignored anyway.
-        var given = device.Parameters.Where(
+        var usedParameters = device.Parameters.Where(
             each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
-        _files.Resolve([.. given], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
+        _parameterFiles.Resolve(
+            [.. usedParameters], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
 
         void Run(ResolvedParameters parameters, FenceAbilities abilities)
         {
             var agent = new FenceAgent(device with { Parameters = parameters.All }, abilities);
             // The values that were read from files must obey the same rules as those in the configuration.
-            var unfit =
+            var fileErrors =
                 from each in parameters.All.Except(device.Parameters)
                 let why = rules.WhyIgnored(each.Key, each.Value)
                 where why is not null
                 select $"the file of '{each.Key}': {why}";
-            var step = choose(agent);
-            if ((parameters.Fault ?? unfit.FirstOrDefault() ?? step.Refusal) is { } refusal)
+            var step = chooseStep(agent);
+            if ((parameters.Fault ?? fileErrors.FirstOrDefault() ?? step.Refusal) is { } refusal)
             {
-                answer(component, new PowerReply(call.Id, PowerOutcome.Failed, refusal));
+                onReply(component, new PowerReply(call.Id, PowerOutcome.Failed, refusal));
                 return;
             }
 
             var child = spec with { Input = agent.InputFor(step.Action, node) };
-            children.Run(child, result => answer(component, Reply(step, parameters.Redact(result))));
+            children.Run(child, result => onReply(component, CreateReply(step, parameters.Redact(result))));
         }
 
-        PowerReply Reply(FenceStep step, ChildResult result) =>
+        PowerReply CreateReply(FenceStep step, ChildResult result) =>
             FenceResults.ToReply(call, step, result, Variables) with
             {
                 At = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
@@ -182,7 +184,7 @@ internal sealed class FenceRunner(
 
     private Task<FenceAbilities> DescribeAsync(string agent, bool isUrgent)
     {
-        if (PathOf(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
+        if (GetAgentPath(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
         var described = new TaskCompletionSource<FenceAbilities>(TaskCreationOptions.RunContinuationsAsynchronously);
         MetaData.Get(
             new ChildSpec(path, Arguments: [], Environment, Input: "", TimeSpan.MaxValue, isUrgent),
@@ -190,14 +192,14 @@ internal sealed class FenceRunner(
         return described.Task;
     }
 
-    private static string FileOf(FencingDevice device) =>
-        ParameterOf(device, WatchdogFile) ?? HardwareWatchdog.DefaultPath;
+    private static string GetWatchdogPath(FencingDevice device) =>
+        GetParameter(device, WatchdogFileParameter) ?? HardwareWatchdog.DefaultPath;
 
-    private static string? ParameterOf(FencingDevice device, string name) =>
+    private static string? GetParameter(FencingDevice device, string name) =>
         device.Parameters.FirstOrDefault(each => each.Key == name).Value;
 
     /// <summary>Returns the path of an agent; null if it is neither an absolute path nor <c>fence_NAME</c>.</summary>
-    private string? PathOf(string agent)
+    private string? GetAgentPath(string agent)
     {
         if (Path.IsPathFullyQualified(agent)) return agent;
         if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent.Contains('/')) return null;

@@ -8,22 +8,22 @@ namespace Ocf.Real;
 /// The watchdog of this machine (<c>/dev/watchdog</c>, paper 4.4.3). It resets the machine if this process does not
 /// write to it ("feed" it) in time, even if the process hangs or has died.
 /// </summary>
-/// <param name="control">The <c>ioctl</c> of the system.</param>
-/// <param name="attributes">The folder in which the kernel describes its watchdogs.</param>
-internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string attributes) : IDisposable
+/// <param name="ioctl">The <c>ioctl</c> of the system.</param>
+/// <param name="sysfsFolder">The folder in which the kernel describes its watchdogs.</param>
+internal sealed class HardwareWatchdog(HardwareWatchdog.Control ioctl, string sysfsFolder) : IDisposable
 {
     public const string DefaultPath = "/dev/watchdog";
-    public const string DefaultAttributes = "/sys/class/watchdog";
+    public const string DefaultSysfsFolder = "/sys/class/watchdog";
 
     // The ioctl requests WDIOC_SETTIMEOUT and WDIOC_GETSUPPORT, and the option WDIOF_MAGICCLOSE.
-    private const uint SetTimeout = 0xC0045706;
-    private const uint GetSupport = 0x80285700;
-    private const int MagicClose = 0x100;
+    private const uint SetTimeoutRequest = 0xC0045706;
+    private const uint GetSupportRequest = 0x80285700;
+    private const int MagicCloseOption = 0x100;
 
     /// <summary>
     /// The magic close character, which stops the watchdog when the file is closed. Without it a close changes nothing.
     /// </summary>
-    private const byte Disarm = (byte)'V';
+    private const byte DisarmCharacter = (byte)'V';
 
     private FileStream? _file;
     private bool _isResetting;
@@ -37,7 +37,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
     /// Executes a request. <c>KeepOn</c> arms and feeds the watchdog, <c>On</c> disarms it, and any other action resets
     /// the machine.
     /// </summary>
-    public PowerReply Do(PowerCall call, string path)
+    public PowerReply Execute(PowerCall call, string path)
     {
         // A late feed must not prevent a reset that has been triggered.
         if (_isResetting) return new PowerReply(call.Id, PowerOutcome.Off, "the machine is being reset");
@@ -46,21 +46,21 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
             switch (call.Action)
             {
                 case PowerAction.KeepOn:
-                    _file ??= Open(path, call);
+                    _file ??= OpenAndArm(path, call);
                     _file.WriteByte(0);
                     return new PowerReply(call.Id, PowerOutcome.On, Reason: "");
                 case PowerAction.On:
                     _file ??= OpenFile(path); // An earlier process may have armed it.
-                    _file.WriteByte(Disarm);
+                    _file.WriteByte(DisarmCharacter);
                     _file.Dispose();
                     _file = null;
                     return new PowerReply(call.Id, PowerOutcome.On, Reason: "");
                 default:
                     // Trigger a reset with a timeout of one second. A driver that does not support that keeps its old
                     // timeout. The file stays open, because closing it would feed the watchdog once more.
-                    _file ??= Open(path, call);
+                    _file ??= OpenAndArm(path, call);
                     _isResetting = true;
-                    TrySet(_file, seconds: 1);
+                    TrySetTimeout(_file, seconds: 1);
                     return new PowerReply(call.Id, PowerOutcome.Off, Reason: "");
             }
         }
@@ -76,19 +76,19 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
         new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
 
     /// <summary>Opens the device, which arms it, and sets its timeout. Throws if it is unfit for fencing.</summary>
-    private FileStream Open(string path, PowerCall call)
+    private FileStream OpenAndArm(string path, PowerCall call)
     {
         var file = OpenFile(path);
         // Round down to whole seconds, because the other nodes would not wait for a longer timeout.
         var seconds = Math.Max(1, (int)call.Timeout.TotalSeconds);
-        var fault = TrySet(file, seconds)
+        var fault = TrySetTimeout(file, seconds)
             ? WhyStoppedByClose(file)
             : $"it cannot be set to {seconds} s: {Marshal.GetLastPInvokeErrorMessage()}";
         if (fault is null) return file;
         // Opening has armed the watchdog, so disarm it again, unless other nodes may already rely on it.
         using (file)
             if (!call.IsRunning)
-                file.WriteByte(Disarm);
+                file.WriteByte(DisarmCharacter);
         throw new IOException(fault);
     }
 
@@ -100,26 +100,27 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
     private string? WhyStoppedByClose(FileStream file)
     {
         Span<int> info = new int[10]; // struct watchdog_info: options, firmware, 32 bytes of identity.
-        if (control((int)file.SafeFileHandle.DangerousGetHandle(), GetSupport, ref info[0]) != 0) info.Clear();
+        if (ioctl((int)file.SafeFileHandle.DangerousGetHandle(), GetSupportRequest, ref info[0]) != 0) info.Clear();
         var identity = Encoding.UTF8.GetString(MemoryMarshal.AsBytes(info[2..])).Split('\0')[0];
         // ipmi_watchdog has the magic close, but declares no options.
-        if ((info[0] & MagicClose) != 0 || identity == "IPMI") return null;
+        if ((info[0] & MagicCloseOption) != 0 || identity == "IPMI") return null;
         var name = File.ResolveLinkTarget(file.Name, returnFinalTarget: true)?.Name ?? Path.GetFileName(file.Name);
-        var folder = Path.Combine(attributes, name == "watchdog" ? "watchdog0" : name);
+        var folder = Path.Combine(sysfsFolder, name == "watchdog" ? "watchdog0" : name);
         // With "nowayout", nothing can stop the watchdog. The identity shows that the folder describes this device.
-        return Attribute("identity") == identity && Attribute("nowayout") == "1"
+        return ReadAttribute("identity") == identity && ReadAttribute("nowayout") == "1"
             ? null
             : "its driver has no WDIOF_MAGICCLOSE, so it would stop if this process died; "
                 + "load it with nowayout=1, or use another watchdog";
 
-        string? Attribute(string key) =>
+        string? ReadAttribute(string key) =>
             File.Exists(Path.Combine(folder, key)) ? File.ReadAllText(Path.Combine(folder, key)).TrimEnd('\n') : null;
     }
 
     /// <summary>Sets the timeout. Returns false if that fails, or if the driver chooses a longer one.</summary>
-    private bool TrySet(FileStream file, int seconds)
+    private bool TrySetTimeout(FileStream file, int seconds)
     {
-        var set = seconds;
-        return control((int)file.SafeFileHandle.DangerousGetHandle(), SetTimeout, ref set) == 0 && set <= seconds;
+        var actualSeconds = seconds;
+        return ioctl((int)file.SafeFileHandle.DangerousGetHandle(), SetTimeoutRequest, ref actualSeconds) == 0
+            && actualSeconds <= seconds;
     }
 }

@@ -11,16 +11,16 @@ namespace Ocf.Real;
 internal sealed class PoisonPill(Func<PoisonPillFile> open)
 {
     /// <summary>The most requests that may be outstanding on the disk. Further ones are not issued.</summary>
-    private const int MaxUnderWay = 8;
+    private const int MaxOutstanding = 8;
 
-    private readonly ConcurrentStack<PoisonPillFile> _idle = [];
-    private int _underWay;
+    private readonly ConcurrentStack<PoisonPillFile> _idleHandles = [];
+    private int _outstanding;
 
-    public async Task<PowerReply> AskAsync(PowerCall call)
+    public async Task<PowerReply> ExecuteAsync(PowerCall call)
     {
-        if (Interlocked.Increment(ref _underWay) > MaxUnderWay)
+        if (Interlocked.Increment(ref _outstanding) > MaxOutstanding)
         {
-            Interlocked.Decrement(ref _underWay);
+            Interlocked.Decrement(ref _outstanding);
             return new PowerReply(call.Id, PowerOutcome.Unknown, "the disk has not ended earlier requests");
         }
 
@@ -28,7 +28,7 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         {
             // A disk may hang, so use a dedicated thread instead of one from the pool.
             var request = Task.Factory.StartNew(
-                () => Do(call), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+                () => Execute(call), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             return await request.WaitAsync(call.Timeout).ConfigureAwait(false);
         }
         catch (TimeoutException)
@@ -37,14 +37,14 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         }
     }
 
-    private PowerReply Do(PowerCall call)
+    private PowerReply Execute(PowerCall call)
     {
-        var disk = _idle.TryPop(out var idle) ? idle : open();
+        var disk = _idleHandles.TryPop(out var idle) ? idle : open();
         try
         {
             if (call.Action == PowerAction.Condemn)
             {
-                var registered = disk.Condemn(call.Target, call.Life);
+                var registered = disk.WritePill(call.Target, call.Life);
                 return new PowerReply(call.Id, PowerOutcome.Off, Reason: "") { Reader = registered };
             }
 
@@ -57,8 +57,8 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         }
         finally
         {
-            _idle.Push(disk);
-            Interlocked.Decrement(ref _underWay);
+            _idleHandles.Push(disk);
+            Interlocked.Decrement(ref _outstanding);
         }
     }
 }

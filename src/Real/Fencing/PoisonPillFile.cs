@@ -23,13 +23,13 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     public const int BlockLength = DirectFile.BlockLength;
 
     /// <summary>The number of blocks for one node.</summary>
-    private const int Blocks = 1 + NodeSet.Capacity;
+    private const int BlocksPerNode = 1 + NodeSet.Capacity;
 
     /// <summary>The text "ocfpill" and a line feed.</summary>
     private const ulong Magic = 0x0a_6c_6c_69_70_66_63_6f;
-    private const int IncarnationOffset = 8, NameLengthOffset = 16, NameAt = 20;
+    private const int IncarnationOffset = 8, NameLengthOffset = 16, NameOffset = 20;
 
-    private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
+    private readonly byte[] _clusterName = Encoding.UTF8.GetBytes(cluster);
 
     /// <summary>Reads the pills for a node, and optionally registers its incarnation.</summary>
     /// <param name="incarnation">The incarnation to register as the reader of this disk; zero to register none.</param>
@@ -38,47 +38,48 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     /// </returns>
     public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (present, pill) = Read(file, node);
-        if (incarnation > 0 && present != incarnation) Write(file, node, block: 0, incarnation);
-        return (incarnation > 0 ? incarnation : present, pill);
+        var (registered, pill) = Read(file, node);
+        if (incarnation > 0 && registered != incarnation) Write(file, node, block: 0, incarnation);
+        return (incarnation > 0 ? incarnation : registered, pill);
     });
 
     /// <summary>Writes a poison pill for an incarnation of that node.</summary>
     /// <param name="incarnation">Zero for the incarnation that the node itself has registered.</param>
     /// <returns>The node's registered incarnation; zero for none.</returns>
-    public ulong Condemn(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
+    public ulong WritePill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (present, pill) = Read(file, node);
-        if (incarnation == 0) incarnation = present;
+        var (registered, pill) = Read(file, node);
+        if (incarnation == 0) incarnation = registered;
         if (pill < incarnation) Write(file, node, 1 + self.Index, incarnation);
-        return present;
+        return registered;
     });
 
     /// <summary>Returns the node's registered incarnation, and the latest one for which there is a pill.</summary>
     private (ulong Present, ulong Pill) Read(ISharedDisk file, NodeId node)
     {
-        using var buffer = new AlignedBlocks(Blocks);
+        using var buffer = new AlignedBlocks(BlocksPerNode);
         var content = buffer.Bytes;
         // Validate the disk's first block too, which throws on foreign data. A file system that is in use has data
         // there, although its later blocks may be empty.
-        var firstBlockLength = file.Read(content[..BlockLength], at: 0);
-        IncarnationIn(content[..firstBlockLength]);
-        var length = file.Read(content, PlaceOf(node, block: 0));
+        var firstBlockLength = file.Read(content[..BlockLength], offset: 0);
+        ParseBlock(content[..firstBlockLength]);
+        var length = file.Read(content, GetBlockOffset(node, block: 0));
         var pill = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
-            pill = Math.Max(pill, IncarnationIn(content[at..Math.Min(length, at + BlockLength)]));
-        return (IncarnationIn(content[..Math.Min(length, BlockLength)]), pill);
+            pill = Math.Max(pill, ParseBlock(content[at..Math.Min(length, at + BlockLength)]));
+        return (ParseBlock(content[..Math.Min(length, BlockLength)]), pill);
     }
 
     /// <summary>Validates a block, and returns the incarnation in it; zero if the block was never written.</summary>
-    private ulong IncarnationIn(ReadOnlySpan<byte> block)
+    private ulong ParseBlock(ReadOnlySpan<byte> block)
     {
         if (!block.ContainsAnyExcept((byte)0)) return 0;
-        var end = NameAt + _name.Length;
+        var checksumOffset = NameOffset + _clusterName.Length;
         if (block.Length < BlockLength || BinaryPrimitives.ReadUInt64LittleEndian(block) != Magic)
             throw new IOException($"{path} has other data; if it is free, fill its first 17 megabytes with zeros");
-        var isIntact = Crc32.HashToUInt32(block[..end]) == BinaryPrimitives.ReadUInt32LittleEndian(block[end..]);
-        if (!isIntact || !block[NameAt..end].SequenceEqual(_name))
+        var isIntact = Crc32.HashToUInt32(block[..checksumOffset]) == BinaryPrimitives.ReadUInt32LittleEndian(
+            block[checksumOffset..]);
+        if (!isIntact || !block[NameOffset..checksumOffset].SequenceEqual(_clusterName))
             throw new IOException($"{path} is damaged, or belongs to another cluster than {cluster}");
         return BinaryPrimitives.ReadUInt64LittleEndian(block[IncarnationOffset..]);
     }
@@ -88,14 +89,16 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         using var buffer = new AlignedBlocks(1);
         var content = buffer.Bytes;
         content.Clear();
-        var end = NameAt + _name.Length;
+        var checksumOffset = NameOffset + _clusterName.Length;
         BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
         BinaryPrimitives.WriteUInt64LittleEndian(content[IncarnationOffset..], incarnation);
-        BinaryPrimitives.WriteInt32LittleEndian(content[NameLengthOffset..], _name.Length);
-        _name.CopyTo(content[NameAt..]);
-        BinaryPrimitives.WriteUInt32LittleEndian(content[end..], Crc32.HashToUInt32(content[..end]));
-        file.Write(content, PlaceOf(node, block));
+        BinaryPrimitives.WriteInt32LittleEndian(content[NameLengthOffset..], _clusterName.Length);
+        _clusterName.CopyTo(content[NameOffset..]);
+        BinaryPrimitives.WriteUInt32LittleEndian(
+            content[checksumOffset..], Crc32.HashToUInt32(content[..checksumOffset]));
+        file.Write(content, GetBlockOffset(node, block));
     }
 
-    private static long PlaceOf(NodeId node, int block) => (long)(node.Index * Blocks + block) * BlockLength;
+    private static long GetBlockOffset(NodeId node, int block) =>
+        (long)(node.Index * BlocksPerNode + block) * BlockLength;
 }

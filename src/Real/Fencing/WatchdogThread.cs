@@ -12,12 +12,12 @@ namespace Ocf.Real;
 /// another was in progress would be a second late one. So feeds never queue, and the first one after a slow call is
 /// skipped.
 /// </remarks>
-/// <param name="call">Calls the device.</param>
+/// <param name="callDevice">Calls the device.</param>
 /// <param name="close">Closes it, after the last call.</param>
-internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action close) : IDisposable
+internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Action close) : IDisposable
 {
     /// <summary>How long disposal waits for the call that stops the watchdog of a node that has left.</summary>
-    private const int EndMilliseconds = 10_000;
+    private const int StopTimeoutMilliseconds = 10_000;
 
     // _work guards the queue and wakes the watchdog's thread. _done wakes the node's thread when a call has ended.
     private readonly SystemGate _work = new();
@@ -27,33 +27,33 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
     private bool _isStopping;
 
     // These three are guarded by _done.
-    private int _open;
+    private int _pendingCalls;
     private bool _wasSlow;
-    private PowerReply? _last;
+    private PowerReply? _lastFeedReply;
 
     /// <summary>How long the node's thread waits for a call.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    public static WatchdogThread Of(string path)
+    public static WatchdogThread ForDevice(string path)
     {
-        var device = new HardwareWatchdog(Libc.Control, HardwareWatchdog.DefaultAttributes);
-        return new WatchdogThread(asked => device.Do(asked, path), device.Dispose);
+        var device = new HardwareWatchdog(Libc.Control, HardwareWatchdog.DefaultSysfsFolder);
+        return new WatchdogThread(request => device.Execute(request, path), device.Dispose);
     }
 
     /// <summary>
     /// Queues a call, and waits up to <see cref="Timeout"/> for it to end. Called on the node's thread.
     /// </summary>
-    public void Ask(PowerCall asked, Action<PowerReply> answer)
+    public void Ask(PowerCall request, Action<PowerReply> onReply)
     {
-        if (Begin(asked) is { } instead)
+        if (AdmitOrSkip(request) is { } skippedReply)
         {
-            answer(instead);
+            onReply(skippedReply);
             return;
         }
 
         using (_work.Hold())
         {
-            _calls.Enqueue((asked, answer));
+            _calls.Enqueue((request, onReply));
             _work.Pulse();
         }
 
@@ -65,16 +65,16 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
 
         using (_done.Hold())
         {
-            var began = Environment.TickCount64;
+            var startedAt = Environment.TickCount64;
             var limit = (long)Timeout.TotalMilliseconds;
-            var rest = limit;
-            while (_open > 0 && rest > 0)
+            var remaining = limit;
+            while (_pendingCalls > 0 && remaining > 0)
             {
-                _done.Wait((int)rest);
-                rest = limit - (Environment.TickCount64 - began);
+                _done.Wait((int)remaining);
+                remaining = limit - (Environment.TickCount64 - startedAt);
             }
 
-            _wasSlow = _open > 0;
+            _wasSlow = _pendingCalls > 0;
         }
     }
 
@@ -86,39 +86,39 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
             _work.Pulse();
         }
 
-        _thread?.Join(EndMilliseconds);
+        _thread?.Join(StopTimeoutMilliseconds);
     }
 
     /// <summary>Counts the call as pending, unless it is a feed that must be skipped.</summary>
     /// <returns>The reply to give for a skipped feed; null if the call is to be made.</returns>
-    private PowerReply? Begin(PowerCall asked)
+    private PowerReply? AdmitOrSkip(PowerCall request)
     {
         using var hold = _done.Hold();
-        if (asked.Action == PowerAction.KeepOn && _open > 0)
-            return new PowerReply(asked.Id, PowerOutcome.Failed, "its driver has yet to end the last request")
+        if (request.Action == PowerAction.KeepOn && _pendingCalls > 0)
+            return new PowerReply(request.Id, PowerOutcome.Failed, "its driver has yet to end the last request")
             {
                 IsBusy = true,
             };
-        if (asked.Action == PowerAction.KeepOn && _wasSlow && _last is { } last)
+        if (request.Action == PowerAction.KeepOn && _wasSlow && _lastFeedReply is { } last)
         {
             _wasSlow = false;
-            return last with { Id = asked.Id };
+            return last with { Id = request.Id };
         }
 
-        _open++;
+        _pendingCalls++;
         return null;
     }
 
     private void Loop()
     {
         _ = Scheduling.TryRaise();
-        while (TakeNext() is var (asked, answer))
+        while (DequeueNext() is var (request, onReply))
         {
-            var reply = call(asked);
-            answer(reply);
+            var reply = callDevice(request);
+            onReply(reply);
             using var hold = _done.Hold();
-            _open--;
-            _last = asked.Action == PowerAction.KeepOn ? reply : null;
+            _pendingCalls--;
+            _lastFeedReply = request.Action == PowerAction.KeepOn ? reply : null;
             _done.Pulse();
         }
 
@@ -126,7 +126,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
     }
 
     /// <summary>Waits for the next call. Returns null once the thread is stopping and no call is left.</summary>
-    private (PowerCall Call, Action<PowerReply> Answer)? TakeNext()
+    private (PowerCall Call, Action<PowerReply> Answer)? DequeueNext()
     {
         using var hold = _work.Hold();
         while (_calls.Count == 0 && !_isStopping) _work.Wait(-1);

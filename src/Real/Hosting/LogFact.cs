@@ -29,10 +29,10 @@ public sealed record LogFact(LogEvent Event, IReadOnlyList<string> Subjects, Tim
             using var document = JsonDocument.Parse(line);
             var root = document.RootElement;
             if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("event", out var name)) return null;
-            if (!Enum.TryParse<LogEvent>(name.GetString(), out var what)) return null;
+            if (!Enum.TryParse<LogEvent>(name.GetString(), out var logEvent)) return null;
             string[] subjects = [.. root.GetProperty("subjects").EnumerateArray().Select(each => $"{each}")];
             var took = TimeSpan.FromMicroseconds(root.GetProperty("microseconds").GetInt64());
-            return (root.GetProperty("time").GetDateTimeOffset(), new LogFact(what, subjects, took));
+            return (root.GetProperty("time").GetDateTimeOffset(), new LogFact(logEvent, subjects, took));
         }
         catch (JsonException)
         {

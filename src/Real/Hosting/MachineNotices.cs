@@ -23,14 +23,15 @@ internal static class MachineNotices
     /// <summary>
     /// Reports a missing realtime priority, but only if the node has asked for it, which <c>--no-realtime</c> prevents.
     /// </summary>
-    public static IEnumerable<Finding> OfPriority(bool isRealtime) =>
+    public static IEnumerable<Finding> CheckPriority(bool isRealtime) =>
         isRealtime || Scheduling.Disabled ? [] : [NoRealtimePriority.Of()];
 
     /// <summary>Reports a stop timeout that is shorter than the agent advises; null if it is long enough.</summary>
-    public static Finding? OfStopTimeout(Resource resource, AgentDescription agent) =>
-        AdvisedTimeouts.UnmetForStop(resource, agent) is { } advised
-            ? StopTimeoutShort.About(resource.Id, Seconds(resource.StopTimeout), resource.Agent, Seconds(advised))
+    public static Finding? CheckStopTimeout(Resource resource, AgentDescription agent) =>
+        AdvisedTimeouts.FindUnmetStopTimeout(resource, agent) is { } advised
+            ? StopTimeoutShort.About(
+                resource.Id, FormatSeconds(resource.StopTimeout), resource.Agent, FormatSeconds(advised))
             : null;
 
-    private static string Seconds(TimeSpan span) => $"{(long)Math.Ceiling(span.TotalSeconds)}";
+    private static string FormatSeconds(TimeSpan span) => $"{(long)Math.Ceiling(span.TotalSeconds)}";
 }

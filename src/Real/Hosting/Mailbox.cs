@@ -9,27 +9,27 @@ namespace Ocf.Real;
 internal sealed class Mailbox(IGate gate)
 {
     private readonly Queue<Work> _work = new();
-    private readonly Queue<Work> _asked = new();
-    private long? _durable;
-    private bool _stopping;
-    private int _messages;
+    private readonly Queue<Work> _clientRequests = new();
+    private long? _durableSequence;
+    private bool _isStopping;
+    private int _queuedDatagrams;
 
     /// <summary>Datagrams refused because the node could not keep up.</summary>
-    public long Refused { get; private set; }
+    public long DroppedDatagrams { get; private set; }
 
-    public bool IsStopping => Volatile.Read(ref _stopping);
+    public bool IsStopping => Volatile.Read(ref _isStopping);
 
     /// <summary>Adds work. Returns false if it is a datagram and was dropped.</summary>
     public bool Post(Work work)
     {
         using var hold = new GateHold(gate);
-        if (work.Kind == WorkKind.Message && _messages >= NodePump.MaxWaiting)
+        if (work.Kind == WorkKind.Message && _queuedDatagrams >= NodePump.MaxQueuedMessages)
         {
-            Refused++;
+            DroppedDatagrams++;
             return false;
         }
 
-        if (work.Kind == WorkKind.Message) _messages++;
+        if (work.Kind == WorkKind.Message) _queuedDatagrams++;
         _work.Enqueue(work);
         gate.Pulse();
         return true;
@@ -40,14 +40,14 @@ internal sealed class Mailbox(IGate gate)
         get
         {
             using var hold = new GateHold(gate);
-            return _asked.Count;
+            return _clientRequests.Count;
         }
     }
 
-    public void PostAsked(Work work)
+    public void PostClientRequest(Work work)
     {
         using var hold = new GateHold(gate);
-        _asked.Enqueue(work);
+        _clientRequests.Enqueue(work);
         gate.Pulse();
     }
 
@@ -55,14 +55,14 @@ internal sealed class Mailbox(IGate gate)
     public void PostDurable(long sequence)
     {
         using var hold = new GateHold(gate);
-        _durable = Math.Max(_durable ?? sequence, sequence);
+        _durableSequence = Math.Max(_durableSequence ?? sequence, sequence);
         gate.Pulse();
     }
 
     public void Stop()
     {
         using var hold = new GateHold(gate);
-        _stopping = true;
+        _isStopping = true;
         gate.Pulse();
     }
 
@@ -71,7 +71,7 @@ internal sealed class Mailbox(IGate gate)
     public void Wait(int milliseconds)
     {
         using var hold = new GateHold(gate);
-        var isIdle = !_stopping && _durable is null && _work.Count + _asked.Count == 0;
+        var isIdle = !_isStopping && _durableSequence is null && _work.Count + _clientRequests.Count == 0;
         if (isIdle && milliseconds != 0) gate.Wait(milliseconds);
     }
 
@@ -79,23 +79,23 @@ internal sealed class Mailbox(IGate gate)
     /// Dequeues a batch of work and the latest durable sequence number. Returns false once the mailbox has been
     /// stopped.
     /// </summary>
-    public bool Take(Work[] batch, out int count, out long? durable)
+    public bool DequeueBatch(Work[] batch, out int count, out long? durable)
     {
         using var hold = new GateHold(gate);
-        durable = _durable;
-        _durable = null;
-        for (count = 0; count < batch.Length && !_stopping && _work.TryDequeue(out var work); count++)
+        durable = _durableSequence;
+        _durableSequence = null;
+        for (count = 0; count < batch.Length && !_isStopping && _work.TryDequeue(out var work); count++)
         {
             batch[count] = work;
-            if (work.Kind == WorkKind.Message) _messages--;
+            if (work.Kind == WorkKind.Message) _queuedDatagrams--;
         }
 
-        return !_stopping;
+        return !_isStopping;
     }
 
-    public bool TryTakeAsked(out Work work)
+    public bool TryDequeueClientRequest(out Work work)
     {
         using var hold = new GateHold(gate);
-        return _asked.TryDequeue(out work) && !_stopping;
+        return _clientRequests.TryDequeue(out work) && !_isStopping;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// For each component, by index: whether its steps can change the status. Those of the liveness and link components
     /// cannot, and they run constantly.
     /// </summary>
-    private readonly bool[] _isShown =
+    private readonly bool[] _affectsStatus =
     [
         .. from kind in Composition.For(configuration)
            select !kind.HearsLate && !kind.Hears.Contains(typeof(Outgoing)),
@@ -28,15 +28,15 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>
     /// How long members may have different configurations while they apply a change, in milliseconds.
     /// </summary>
-    private const long Changeover = 10_000;
+    private const long ChangeoverMilliseconds = 10_000;
 
     /// <summary>The minimum time between two log lines about one faulty peer, in milliseconds.</summary>
-    private const long BetweenComplaints = 60_000;
+    private const long PeerFaultIntervalMilliseconds = 60_000;
 
     /// <summary>For each node, the tick count before which no further fault of that peer is logged.</summary>
     private readonly long[] _quietUntil = new long[NodeSet.Capacity];
-    private PacketRefusalText _strangers = new(configuration);
-    private long _differUntil;
+    private PacketRefusalText _refusalText = new(configuration);
+    private long _differencesExpectedUntil;
 
     // The last logged state, so that only changes are logged.
     private bool? _quorate;
@@ -54,23 +54,23 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     public event Action<Departing>? Left;
 
     /// <summary>Raised when this incarnation must end, so that the node restarts as a new one.</summary>
-    public event Action<LifeOver>? Overruled;
+    public event Action<LifeOver>? IncarnationEnded;
 
     /// <summary>
     /// Suppresses log lines about differing configurations for a while. Members apply a change one after the other, so
     /// they differ briefly. A member that stays behind logs why itself, and the status of the others names it.
     /// </summary>
-    public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;
+    public void ExpectDifferences() => _differencesExpectedUntil = Environment.TickCount64 + ChangeoverMilliseconds;
 
     public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
-        _strangers = new PacketRefusalText(next);
+        _refusalText = new PacketRefusalText(next);
     }
 
     public void OnStep(NodeId node, int component, in Input input)
     {
-        if (_isShown[component]) Changed?.Invoke();
+        if (_affectsStatus[component]) Changed?.Invoke();
     }
 
     public void OnRaised(NodeId node, int component, Event raised)
@@ -79,8 +79,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         {
             case ItemDelivered:
                 return; // Raised for each message of a process group, and does not affect the status.
-            case ConnectivityChanged { Connectivity: var seen }:
-                OnContactsChanged(seen.Reachable - seen.Self);
+            case ConnectivityChanged { Connectivity: var connectivity }:
+                OnContactsChanged(connectivity.Reachable - connectivity.Self);
                 break;
             case PeerJudged { Evidence: var peer }:
                 log.Notice("liveness", $"{peer.Node}: {peer.Verdict}");
@@ -98,7 +98,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 OnFenceEnded(entry);
                 break;
             case FenceWanted { Targets.IsEmpty: false } wanted:
-                log.Notice("fence", $"to be fenced: {Names(wanted.Targets)}: {wanted.Reason}");
+                log.Notice("fence", $"to be fenced: {JoinNames(wanted.Targets)}: {wanted.Reason}");
                 break;
             case FailuresChanged { Reason: not "" } failed:
                 log.Error("resource", $"{failed.Resource} has failed: {failed.Reason} (fail count {failed.FailCount})");
@@ -106,7 +106,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case CommandAudited command:
                 log.Notice("audit", $"{command.User}: {command.Command}: {command.Outcome}");
                 break;
-            case ConfigurationDiffers differs when differs.IsRelease || Environment.TickCount64 > _differUntil:
+            case ConfigurationDiffers differs
+                when differs.IsRelease || Environment.TickCount64 > _differencesExpectedUntil:
                 log.Error("config", differs.Describe(configuration));
                 break;
             case RevisionProgress { IsError: true } failure:
@@ -118,26 +119,26 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case ConfigurationAgreed:
                 ExpectDifferences();
                 break;
-            case PeerMisbehaved wrong when Environment.TickCount64 >= _quietUntil[wrong.Node.Index]:
-                _quietUntil[wrong.Node.Index] = Environment.TickCount64 + BetweenComplaints;
-                log.Error("peer", $"this node {Complaints.FindingOf(wrong, configuration).Text}");
+            case PeerMisbehaved misbehaviour when Environment.TickCount64 >= _quietUntil[misbehaviour.Node.Index]:
+                _quietUntil[misbehaviour.Node.Index] = Environment.TickCount64 + PeerFaultIntervalMilliseconds;
+                log.Error("peer", $"this node {Complaints.FindingOf(misbehaviour, configuration).Text}");
                 break;
             case LifeOver over:
                 log.Error(
                     over is IncarnationRefused ? "start" : "fence",
                     $"this node {over.Why}; it restarts as a new incarnation");
-                Overruled?.Invoke(over);
+                IncarnationEnded?.Invoke(over);
                 break;
             default:
-                OnVoting(raised);
-                OnLeaving(raised);
+                LogVotingEvent(raised);
+                LogLifecycleEvent(raised);
                 break;
         }
 
         Changed?.Invoke();
     }
 
-    private void OnVoting(Event raised)
+    private void LogVotingEvent(Event raised)
     {
         var witness = configuration.Quorum.Disk is null ? "the arbiter" : "the quorum disk";
         switch (raised)
@@ -154,21 +155,23 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case WitnessWarningChanged changed:
                 log.Warning("quorum", $"this node {changed.Warning}");
                 break;
-            case ElectorateEstablished { Electorate: var now }:
-                var known = configuration.AllNodes; // An earlier attempt may name a node that is removed now.
-                log.Notice("quorum", $"the voters are {Names(now.Voters & known)}"
-                    + (now.TieBreaker.IsEmpty ? "" : $"; {Names(now.TieBreaker & known)} wins a tie")
-                    + (now.Identity == 0 ? "" : $"; {witness} is enrolled"));
+            case ElectorateEstablished { Electorate: var electorate }:
+                var configuredNodes = configuration.AllNodes; // An earlier attempt may name a node that is removed now.
+                log.Notice("quorum", $"the voters are {JoinNames(electorate.Voters & configuredNodes)}"
+                    + (electorate.TieBreaker.IsEmpty
+                        ? ""
+                        : $"; {JoinNames(electorate.TieBreaker & configuredNodes)} wins a tie")
+                    + (electorate.Identity == 0 ? "" : $"; {witness} is enrolled"));
                 break;
         }
     }
 
-    private void OnLeaving(Event raised)
+    private void LogLifecycleEvent(Event raised)
     {
         switch (raised)
         {
             case NodeDeparted departed:
-                log.Notice("leave", $"{Name(departed.Node)} runs nothing any more and leaves");
+                log.Notice("leave", $"{GetName(departed.Node)} runs nothing any more and leaves");
                 break;
             case LeaveHeldUp held:
                 log.Notice("leave", $"this node {held.Text}");
@@ -200,10 +203,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     }
 
     /// <summary>Logs the result of an agent. Monitors with an expected result are not logged.</summary>
-    public void OnAgentRan(Resource resource, AgentAction action, AgentReply reply, TimeSpan took)
+    public void OnAgentRan(Resource resource, AgentAction action, AgentReply reply, TimeSpan duration)
     {
         if (action == AgentAction.Monitor && IsExpectedMonitorResult(reply)) return;
-        var text = $"{Word(action)} {resource.Id}: " + reply.Outcome switch
+        var text = $"{ToLowerCaseName(action)} {resource.Id}: " + reply.Outcome switch
         {
             AgentOutcome.Exited => $"exit code {reply.ExitCode}",
             AgentOutcome.TimedOut => "out of time, killed",
@@ -212,46 +215,47 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         };
         if (reply.Reason != "") text += $": {reply.Reason}";
         var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, code: 0)
-            ? new LogFact(LogEvent.ResourceStarted, [resource.Id], took)
+            ? new LogFact(LogEvent.ResourceStarted, [resource.Id], duration)
             : null;
-        text += $" ({took.TotalMilliseconds:F0} ms)";
+        text += $" ({duration.TotalMilliseconds:F0} ms)";
         // Only the executor knows whether the answer to a monitor or a reload is a failure.
         if (AgentVerdict.Exited(reply, code: 0) || action is AgentAction.Monitor or AgentAction.Reload)
             log.Notice("resource", text, fact);
         else log.Error("resource", text);
     }
 
-    public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _strangers.Of(refusal));
+    public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _refusalText.Describe(refusal));
 
-    public void OnNotesLost(string why) => log.Warning("store", why);
+    public void OnNotesLost(string reason) => log.Warning("store", reason);
 
     private static bool IsExpectedMonitorResult(AgentReply reply) =>
         AgentVerdict.IsRunning(reply) || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && reply.Reason == "");
 
-    private static string Word<T>(T value)
+    private static string ToLowerCaseName<T>(T value)
         where T : struct, Enum =>
         value.ToString().ToLowerInvariant();
 
     private void OnFenceBegun(FenceBegun begun) =>
-        log.Notice("fence", $"fencing {Name(begun.Target)}: attempt {begun.Attempt} by {Name(begun.Executor)}" +
-            $" with {begun.Device}", new LogFact(LogEvent.FenceBegun, [Name(begun.Target)]));
+        log.Notice("fence", $"fencing {GetName(begun.Target)}: attempt {begun.Attempt} by {GetName(begun.Executor)}" +
+            $" with {begun.Device}", new LogFact(LogEvent.FenceBegun, [GetName(begun.Target)]));
 
     private void OnFenceEnded(FenceEntry entry)
     {
-        var why = entry.Why == "" ? "" : $"; reason: {entry.Why}";
-        var text = $"fencing {Name(entry.Target)} {Word(entry.Outcome)}: {entry.Text} (attempt " +
-            $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){why}";
+        var reason = entry.Why == "" ? "" : $"; reason: {entry.Why}";
+        var text = $"fencing {GetName(entry.Target)} {ToLowerCaseName(entry.Outcome)}: {entry.Text} (attempt " +
+            $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){reason}";
         if (entry.Outcome != FenceOutcome.Confirmed) log.Error("fence", text);
-        else log.Notice("fence", text, new LogFact(LogEvent.FenceConfirmed, [Name(entry.Target)], entry.Took));
+        else log.Notice("fence", text, new LogFact(LogEvent.FenceConfirmed, [GetName(entry.Target)], entry.Took));
     }
 
     private void OnContactsChanged(NodeSet reachable)
     {
         var lost = _reachable - reachable;
-        var found = reachable - _reachable;
+        var gained = reachable - _reachable;
         if (!lost.IsEmpty)
-            log.Notice("contact", $"lost contact with {Names(lost)}", new LogFact(LogEvent.ContactLost, List(lost)));
-        if (!found.IsEmpty) log.Notice("contact", $"in contact with {Names(found)}");
+            log.Notice(
+                "contact", $"lost contact with {JoinNames(lost)}", new LogFact(LogEvent.ContactLost, ListNames(lost)));
+        if (!gained.IsEmpty) log.Notice("contact", $"in contact with {JoinNames(gained)}");
         _reachable = reachable;
     }
 
@@ -260,10 +264,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         if (decided.View.Id != _view)
         {
             _view = decided.View.Id;
-            var members = string.Join(", ", decided.View.Members.Select(member => Name(member.Node)));
+            var members = string.Join(", ", decided.View.Members.Select(member => GetName(member.Node)));
             log.Notice(
-                "view", $"view {decided.View.Id}: {members}; {Name(decided.View.Coordinator)} coordinates",
-                new LogFact(LogEvent.ViewInstalled, List(decided.View.Nodes)));
+                "view", $"view {decided.View.Id}: {members}; {GetName(decided.View.Coordinator)} coordinates",
+                new LogFact(LogEvent.ViewInstalled, ListNames(decided.View.Nodes)));
         }
 
         if (decided.View.Level != _level)
@@ -277,14 +281,14 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         log.Notice("quorum", decided.Quorate ? "this partition has quorum" : "this partition has no quorum");
     }
 
-    private string Name(NodeId node) => configuration.NameOf(node);
+    private string GetName(NodeId node) => configuration.NameOf(node);
 
-    private string Names(NodeSet nodes) => string.Join(", ", List(nodes));
+    private string JoinNames(NodeSet nodes) => string.Join(", ", ListNames(nodes));
 
-    private List<string> List(NodeSet nodes)
+    private List<string> ListNames(NodeSet nodes)
     {
         var names = new List<string>();
-        foreach (var node in nodes) names.Add(Name(node));
+        foreach (var node in nodes) names.Add(GetName(node));
         return names;
     }
 }

@@ -18,7 +18,7 @@ public enum LogFormat
 /// </summary>
 internal sealed class NodeLog : IDisposable
 {
-    private const int MaxWaiting = 1024;
+    private const int MaxQueuedLines = 1024;
 
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
@@ -35,7 +35,7 @@ internal sealed class NodeLog : IDisposable
     private readonly Stream _target;
     private readonly LogFormat _format;
     private readonly string _node;
-    private readonly Thread _writing;
+    private readonly Thread _writerThread;
     private bool _isClosed;
     private long _dropped;
 
@@ -44,15 +44,15 @@ internal sealed class NodeLog : IDisposable
         _target = target;
         _format = format;
         _node = node;
-        _writing = new Thread(WriteAll) { Name = "log", IsBackground = true };
-        _writing.Start();
+        _writerThread = new Thread(RunWriter) { Name = "log", IsBackground = true };
+        _writerThread.Start();
     }
 
-    public void Notice(string kind, string text, LogFact? fact = null) => Add("notice", kind, text, fact);
+    public void Notice(string kind, string text, LogFact? fact = null) => Enqueue("notice", kind, text, fact);
 
-    public void Warning(string kind, string text) => Add("warning", kind, text, fact: null);
+    public void Warning(string kind, string text) => Enqueue("warning", kind, text, fact: null);
 
-    public void Error(string kind, string text) => Add("error", kind, text, fact: null);
+    public void Error(string kind, string text) => Enqueue("error", kind, text, fact: null);
 
     /// <summary>Writes the queued lines, but waits only briefly, in case the reader is gone.</summary>
     public void Dispose()
@@ -63,20 +63,20 @@ internal sealed class NodeLog : IDisposable
             _gate.Pulse();
         }
 
-        _writing.Join(CloseTimeout);
+        _writerThread.Join(CloseTimeout);
     }
 
-    private void Add(string level, string kind, string text, LogFact? fact)
+    private void Enqueue(string level, string kind, string text, LogFact? fact)
     {
         using var hold = _gate.Hold();
         if (_isClosed) return;
-        if (_lines.Count >= MaxWaiting) _dropped++;
+        if (_lines.Count >= MaxQueuedLines) _dropped++;
         else _lines.Enqueue(new Line(DateTimeOffset.UtcNow, level, kind, text, fact));
         _gate.Pulse();
     }
 
     /// <summary>The loop of the writer thread. It ends when the log is closed and the queue is empty.</summary>
-    private void WriteAll()
+    private void RunWriter()
     {
         while (true)
         {
@@ -90,7 +90,7 @@ internal sealed class NodeLog : IDisposable
                 _dropped = 0;
             }
 
-            if (dropped > 0) Write(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null });
+            if (dropped > 0) Write(line with { Kind = "log", FormatText = $"{dropped} lines dropped", Fact = null });
             Write(line);
         }
     }
@@ -99,8 +99,8 @@ internal sealed class NodeLog : IDisposable
     {
         try
         {
-            var bytes = _format == LogFormat.Json ? Json(line) : Text(line);
-            if (IsJournal) bytes = [.. PriorityOf(line), .. bytes];
+            var bytes = _format == LogFormat.Json ? FormatJson(line) : FormatText(line);
+            if (IsJournal) bytes = [.. PriorityPrefixOf(line), .. bytes];
             _target.Write(bytes);
             _target.Flush();
         }
@@ -113,21 +113,21 @@ internal sealed class NodeLog : IDisposable
     /// <summary>
     /// Returns the syslog priority prefix. The journal removes it, and <c>journalctl -p err</c> selects by it.
     /// </summary>
-    private static ReadOnlySpan<byte> PriorityOf(Line line) => line.Level switch
+    private static ReadOnlySpan<byte> PriorityPrefixOf(Line line) => line.Level switch
     {
         "error" => "<3>"u8,
         "warning" => "<4>"u8,
         _ => "<5>"u8,
     };
 
-    private byte[] Text(Line line)
+    private byte[] FormatText(Line line)
     {
         var time = line.At.ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture);
-        var text = line.Text.ReplaceLineEndings(" ");
+        var text = line.FormatText.ReplaceLineEndings(" ");
         return Encoding.UTF8.GetBytes($"{time} {_node} {line.Level}: {line.Kind}: {text}\n");
     }
 
-    private byte[] Json(Line line)
+    private byte[] FormatJson(Line line)
     {
         using var bytes = new MemoryStream();
         using (var json = new Utf8JsonWriter(bytes))
@@ -137,7 +137,7 @@ internal sealed class NodeLog : IDisposable
             json.WriteString("node", _node);
             json.WriteString("level", line.Level);
             json.WriteString("kind", line.Kind);
-            json.WriteString("text", line.Text);
+            json.WriteString("text", line.FormatText);
             line.Fact?.Write(json);
             json.WriteEndObject();
         }
@@ -146,5 +146,5 @@ internal sealed class NodeLog : IDisposable
         return bytes.ToArray();
     }
 
-    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string Text, LogFact? Fact);
+    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string FormatText, LogFact? Fact);
 }

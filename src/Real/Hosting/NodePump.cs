@@ -11,7 +11,7 @@ namespace Ocf.Real;
 internal sealed class NodePump : IDisposable
 {
     /// <summary>The most received messages that may be queued; more are dropped and counted.</summary>
-    public const int MaxWaiting = 8192;
+    public const int MaxQueuedMessages = 8192;
 
     /// <summary>
     /// The most steps between two checks of the timers, so that a flood of packets cannot starve a timer.
@@ -22,24 +22,24 @@ internal sealed class NodePump : IDisposable
     /// The time that client requests get in each turn. A count is not enough, because one request may read the whole
     /// state.
     /// </summary>
-    public static readonly TimeSpan ClientShare = TimeSpan.FromMilliseconds(2);
+    public static readonly TimeSpan ClientTimeBudget = TimeSpan.FromMilliseconds(2);
 
     /// <summary>
     /// Once this many client requests are queued, each connection may add only one more until the queue has been
     /// processed.
     /// </summary>
-    public const int MaxAsked = 1024;
+    public const int MaxClientRequests = 1024;
 
     /// <summary>A turn that lasts longer than this flushes its batched output before it continues.</summary>
-    private static readonly TimeSpan MaxGathering = TimeSpan.FromMicroseconds(500);
+    private static readonly TimeSpan MaxFlushDelay = TimeSpan.FromMicroseconds(500);
 
     private readonly Mailbox _mailbox;
     private readonly Work[] _batch = new Work[BatchSize];
     private readonly RealClock _clock;
     private readonly Thread _thread;
     private NodeHost? _host;
-    private IGathering[] _ports = [];
-    private Instant _gathersSince;
+    private IBatchingPort[] _ports = [];
+    private Instant _bufferingSince;
 
     public NodePump(RealClock clock, string name)
     {
@@ -69,12 +69,12 @@ internal sealed class NodePump : IDisposable
     public bool IsRealtime { get; private set; }
 
     /// <summary>Datagrams refused because the node could not keep up.</summary>
-    public long Refused => _mailbox.Refused;
+    public long DroppedMessages => _mailbox.DroppedDatagrams;
 
     /// <summary>Starts the node's thread.</summary>
     /// <param name="ports">The ports that buffer their output, which the loop flushes in each turn.</param>
     /// <param name="start">Runs first on the node's thread; it starts the host.</param>
-    public void Start(NodeHost host, IGathering[] ports, Action start)
+    public void Start(NodeHost host, IBatchingPort[] ports, Action start)
     {
         _host = host;
         _ports = ports;
@@ -97,14 +97,14 @@ internal sealed class NodePump : IDisposable
         Enqueue(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
 
     /// <summary>Queues a client's request. All other kinds of work may overtake it.</summary>
-    public void PostAsked(Event asked) =>
-        _mailbox.PostAsked(new Work(WorkKind.Command, Component: 0, From: default, asked, Call: null));
+    public void PostClientRequest(Event request) =>
+        _mailbox.PostClientRequest(new Work(WorkKind.Command, Component: 0, From: default, request, Call: null));
 
     /// <summary>Runs an action on the node's thread, after the client requests that were queued before.</summary>
-    public void PostAsked(Action call) =>
-        _mailbox.PostAsked(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
+    public void PostClientRequest(Action call) =>
+        _mailbox.PostClientRequest(new Work(WorkKind.Call, Component: 0, From: default, Event: null, call));
 
-    public bool IsCrowded() => _mailbox.ClientRequestCount >= MaxAsked;
+    public bool IsClientQueueFull() => _mailbox.ClientRequestCount >= MaxClientRequests;
 
     /// <summary>Reports that the disk has made the writes up to this sequence number durable.</summary>
     public void PostDurable(long sequence) => _mailbox.PostDurable(sequence);
@@ -125,7 +125,7 @@ internal sealed class NodePump : IDisposable
         {
             using var priority = new SporadicPriority(TimeProvider.System, ClockReading.ThreadTime);
             IsRealtime = priority.IsRealtime;
-            while (_host is { IsHalted: false } host && Turn(host)) priority.EndTurn();
+            while (_host is { IsHalted: false } host && RunTurn(host)) priority.EndTurn();
         }
         catch (Exception bug)
         {
@@ -134,23 +134,23 @@ internal sealed class NodePump : IDisposable
             _host?.Halt(bug.Message);
         }
 
-        Guard?.Expect(Timeout.Infinite);
+        Guard?.SetDeadline(Timeout.Infinite);
         if (!_mailbox.IsStopping) Ended?.Invoke();
     }
 
     /// <summary>Runs one turn: waits for input or a timer, handles what is ready, and flushes the output.</summary>
     /// <returns>False if the loop must stop.</returns>
-    private bool Turn(NodeHost host)
+    private bool RunTurn(NodeHost host)
     {
-        var timeout = _clock.UntilNext();
-        foreach (var port in _ports) timeout = ShorterTimeout(timeout, port.UntilDue);
-        Guard?.Expect(timeout);
+        var timeout = _clock.MillisecondsUntilNext();
+        foreach (var port in _ports) timeout = ShorterTimeout(timeout, port.MillisecondsUntilFlush);
+        Guard?.SetDeadline(timeout);
         _mailbox.Wait(timeout);
         // Read the sockets even if a timer is due: a delayed node must receive its peers' packets before it judges them
         // silent.
         Poller.Serve();
-        if (!_mailbox.Take(_batch, out var count, out var durable)) return false;
-        _gathersSince = _clock.Now;
+        if (!_mailbox.DequeueBatch(_batch, out var count, out var durable)) return false;
+        _bufferingSince = _clock.Now;
         if (durable is { } sequence) host.OnDurable(sequence);
         for (var i = 0; i < count && !host.IsHalted; i++)
         {
@@ -161,7 +161,7 @@ internal sealed class NodePump : IDisposable
         Array.Clear(_batch, 0, count);
         ServeClients(host);
         FlushIfDue();
-        _clock.Fire(host);
+        _clock.FireDueTimers(host);
         Flush();
         TurnEnded?.Invoke();
         return true;
@@ -173,19 +173,19 @@ internal sealed class NodePump : IDisposable
     private void ServeClients(NodeHost host)
     {
         var began = _clock.Now;
-        for (var i = 0; i < BatchSize && !host.IsHalted && _mailbox.TryTakeAsked(out var asked); i++)
+        for (var i = 0; i < BatchSize && !host.IsHalted && _mailbox.TryDequeueClientRequest(out var request); i++)
         {
             FlushIfDue();
-            Deliver(host, asked);
-            if (_clock.Now - began >= ClientShare) return;
+            Deliver(host, request);
+            if (_clock.Now - began >= ClientTimeBudget) return;
         }
     }
 
     private void FlushIfDue()
     {
-        if (_clock.Now - _gathersSince < MaxGathering) return;
+        if (_clock.Now - _bufferingSince < MaxFlushDelay) return;
         Flush();
-        _gathersSince = _clock.Now;
+        _bufferingSince = _clock.Now;
     }
 
     private void Flush()

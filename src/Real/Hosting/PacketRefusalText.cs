@@ -8,7 +8,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class PacketRefusalText(ClusterConfiguration configuration)
 {
-    public string Of(PacketRefusal refusal)
+    public string Describe(PacketRefusal refusal)
     {
         var packets = refusal.Count == 1 ? "1 packet" : $"{refusal.Count} packets";
         if (refusal.Sender is { } sender) packets += $" in the name of {configuration.NameOf(sender)}";

@@ -20,21 +20,21 @@ internal sealed partial class PriorityGuard : IDisposable
     private const string Name = "ocf-priority";
 
     /// <summary>How late the node's thread may be, in milliseconds. It is far below any token timeout.</summary>
-    private const int Tolerance = 20;
+    private const int ToleranceMs = 20;
 
     /// <summary>
     /// How long the threads are boosted, and then how long they are not, in milliseconds. Without the pauses, a busy
     /// thread would keep the node's thread waiting for a whole realtime slice, which is 100 ms.
     /// </summary>
-    private const int Pulse = 5;
+    private const int BoostMs = 5;
 
     /// <summary>
     /// In milliseconds: the longest sleep of the guard. A starting node has no deadline yet, and setting its first one
     /// does not wake the guard.
     /// </summary>
-    private const int LongestSleep = 1000;
+    private const int MaxSleepMs = 1000;
 
-    private const long Never = long.MaxValue;
+    private const long NoDeadline = long.MaxValue;
 
     // The guard's standard descriptors. Its input is a pipe, and it exits when the node closes that pipe. Its output is
     // the memory file with the deadline, which both processes map.
@@ -44,67 +44,69 @@ internal sealed partial class PriorityGuard : IDisposable
     private readonly SafePipeHandle _input;
 
     /// <summary>The address of the shared deadline, a value of <see cref="Environment.TickCount64"/>.</summary>
-    private readonly nint _deadline;
+    private readonly nint _deadlineAddress;
 
-    private PriorityGuard(SafePipeHandle input, nint deadline)
+    private PriorityGuard(SafePipeHandle input, nint deadlineAddress)
     {
         _input = input;
-        _deadline = deadline;
+        _deadlineAddress = deadlineAddress;
     }
 
     /// <summary>Starts the guard of this process.</summary>
     /// <param name="program">The path of the <c>ocf</c> executable.</param>
-    /// <param name="failed">Called with the exit code if the guard crashes or is killed.</param>
+    /// <param name="onFailure">Called with the exit code if the guard crashes or is killed.</param>
     /// <exception cref="IOException">The guard cannot be started.</exception>
-    public static PriorityGuard Start(string program, Action<int> failed)
+    public static PriorityGuard Start(string program, Action<int> onFailure)
     {
         // 1 MB (in hex) between two garbage collections keeps the process small.
-        var launch = Launch.Of([program, Argument, $"{Environment.ProcessId}"], ("DOTNET_GCgen0size", "100000"));
-        using var nothing = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
-        using var shared = new SafeFileHandle(CreateMemoryFile(Name, flags: 1), ownsHandle: true); // MFD_CLOEXEC
-        if (shared.IsInvalid) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-        RandomAccess.Write(shared, BitConverter.GetBytes(Never), 0);
-        var deadline = Map(ChildProcess.NumberOf(shared));
-        var (read, written) = ChildProcess.OpenPipe();
-        int[] descriptors = [.. new SafeHandle[] { read, shared, nothing }.Select(ChildProcess.NumberOf)];
-        var id = Spawn.Detached(launch with { Name = Name }, descriptors);
-        read.Dispose();
+        var launch =
+            Launch.ForCommand([program, Argument, $"{Environment.ProcessId}"], ("DOTNET_GCgen0size", "100000"));
+        using var devNull = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
+        using var memoryFile = new SafeFileHandle(CreateMemoryFile(Name, flags: 1), ownsHandle: true); // MFD_CLOEXEC
+        if (memoryFile.IsInvalid) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+        RandomAccess.Write(memoryFile, BitConverter.GetBytes(NoDeadline), 0);
+        var deadlineAddress = Map(ChildProcess.GetDescriptorNumber(memoryFile));
+        var (readEnd, writeEnd) = ChildProcess.OpenPipe();
+        int[] descriptors =
+            [.. new SafeHandle[] { readEnd, memoryFile, devNull }.Select(ChildProcess.GetDescriptorNumber)];
+        var id = Spawn.StartDetached(launch with { Name = Name }, descriptors);
+        readEnd.Dispose();
         if (id < 0)
         {
-            written.Dispose();
+            writeEnd.Dispose();
             throw new IOException(Marshal.GetPInvokeErrorMessage(-id));
         }
 
-        new Thread(Collect) { Name = "priority child", IsBackground = true }.Start();
-        return new PriorityGuard(written, deadline);
+        new Thread(AwaitExit) { Name = "priority child", IsBackground = true }.Start();
+        return new PriorityGuard(writeEnd, deadlineAddress);
 
-        void Collect()
+        void AwaitExit()
         {
-            var (collectedId, status) = ChildProcess.Collect(id);
-            if (collectedId > 0 && status != 0) failed(ChildProcess.ExitCodeOf(status));
+            var (collectedId, status) = ChildProcess.Reap(id);
+            if (collectedId > 0 && status != 0) onFailure(ChildProcess.ToExitCode(status));
         }
     }
 
     /// <summary>
     /// The entry point of the guard process. It exits at once if the system does not let it boost other threads.
     /// </summary>
-    /// <param name="node">The process id of the node.</param>
-    public static int Run(int node)
+    /// <param name="nodeProcessId">The process id of the node.</param>
+    public static int Run(int nodeProcessId)
     {
         Libc.NameThread(Name);
         if (!Scheduling.TryRaiseAboveNodes()) return 0;
         _ = MemoryLock.Lock();
-        var deadline = Map(Output);
-        var sleep = 0;
-        while (Sleep(sleep))
+        var deadlineAddress = Map(Output);
+        var sleepMs = 0;
+        while (SleepWhileNodeRuns(sleepMs))
         {
-            sleep = (int)Math.Clamp(Marshal.ReadInt64(deadline) - Environment.TickCount64, 0, LongestSleep);
-            if (sleep > 0) continue;
-            var threads = ThreadsOf(node);
+            sleepMs = (int)Math.Clamp(Marshal.ReadInt64(deadlineAddress) - Environment.TickCount64, 0, MaxSleepMs);
+            if (sleepMs > 0) continue;
+            var threads = ThreadsOf(nodeProcessId);
             threads.ForEach(Scheduling.Boost);
-            _ = Sleep(Pulse);
+            _ = SleepWhileNodeRuns(BoostMs);
             threads.ForEach(Scheduling.EndBoost);
-            sleep = Pulse;
+            sleepMs = BoostMs;
         }
 
         return 0;
@@ -112,15 +114,16 @@ internal sealed partial class PriorityGuard : IDisposable
 
     /// <summary>Sets the deadline by which the node's thread will call this again. It costs no system call.</summary>
     /// <param name="milliseconds">The time until the next call; -1 if there may be none.</param>
-    public void Expect(int milliseconds) => Marshal.WriteInt64(
-        _deadline, milliseconds < 0 ? Never : Environment.TickCount64 + milliseconds + Tolerance);
+    public void SetDeadline(int milliseconds) => Marshal.WriteInt64(
+        _deadlineAddress, milliseconds < 0 ? NoDeadline : Environment.TickCount64 + milliseconds + ToleranceMs);
 
     public void Dispose() => _input.Dispose();
 
     /// <summary>Sleeps by polling the input pipe, which becomes ready only when the node closes it.</summary>
     /// <returns>False if the node has ended.</returns>
-    private static bool Sleep(int milliseconds) =>
-        Libc.Poll([new Libc.PollEntry { Descriptor = Input, Wanted = Libc.Readable }], count: 1, milliseconds) <= 0;
+    private static bool SleepWhileNodeRuns(int milliseconds) =>
+        Libc.Poll(
+            [new Libc.PollEntry { Descriptor = Input, RequestedEvents = Libc.Readable }], count: 1, milliseconds) <= 0;
 
     private static List<int> ThreadsOf(int process)
     {

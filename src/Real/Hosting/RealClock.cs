@@ -10,7 +10,7 @@ namespace Ocf.Real;
 public sealed class RealClock : IClock
 {
     /// <summary>Stale timers are not removed while the queue has fewer timers than this.</summary>
-    private const int FewTimers = 1024;
+    private const int MinSweepThreshold = 1024;
 
     /// <summary>
     /// The longest single wait. A wait is measured in slewed time and excludes suspension, so a long one could end
@@ -19,12 +19,12 @@ public sealed class RealClock : IClock
     private const int MaxWaitMilliseconds = 1000;
 
     private readonly TimeProvider _time;
-    private readonly long _began;
+    private readonly long _startTimestamp;
 
     // Ordered by due time in ticks. Timers that are due together fire in the order in which they were set.
     private PriorityQueue<(int Component, Alarm Timer), (long Due, long Order)> _timers = new();
-    private long _order;
-    private int _sweepAt = FewTimers;
+    private long _nextOrder;
+    private int _sweepThreshold = MinSweepThreshold;
 
     public RealClock()
         : this(LeaseClock.OfMachine)
@@ -34,10 +34,10 @@ public sealed class RealClock : IClock
     internal RealClock(TimeProvider time)
     {
         _time = time;
-        _began = time.GetTimestamp();
+        _startTimestamp = time.GetTimestamp();
     }
 
-    public Instant Now => new(_time.GetElapsedTime(_began).Ticks);
+    public Instant Now => new(_time.GetElapsedTime(_startTimestamp).Ticks);
 
     public long Date => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
@@ -48,32 +48,32 @@ public sealed class RealClock : IClock
     internal int Count => _timers.Count;
 
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm) =>
-        _timers.Enqueue((component, alarm), (Now.Ticks + delay.Ticks, _order++));
+        _timers.Enqueue((component, alarm), (Now.Ticks + delay.Ticks, _nextOrder++));
 
     /// <summary>
     /// Milliseconds until a timer is due, rounded up so that none fires early; -1 for none, 0 for now.
     /// </summary>
-    internal int UntilNext()
+    internal int MillisecondsUntilNext()
     {
         if (!_timers.TryPeek(out _, out var next)) return Timeout.Infinite;
-        var left = next.Due - Now.Ticks;
-        if (left <= 0) return 0;
-        var milliseconds = (left + TimeSpan.TicksPerMillisecond - 1) / TimeSpan.TicksPerMillisecond;
+        var remainingTicks = next.Due - Now.Ticks;
+        if (remainingTicks <= 0) return 0;
+        var milliseconds = (remainingTicks + TimeSpan.TicksPerMillisecond - 1) / TimeSpan.TicksPerMillisecond;
         return (int)Math.Min(MaxWaitMilliseconds, milliseconds);
     }
 
     /// <summary>
     /// Fires the timers that are due now. Those that become due meanwhile wait for the next turn, after the messages.
     /// </summary>
-    internal void Fire(NodeHost host)
+    internal void FireDueTimers(NodeHost host)
     {
-        if (Count >= _sweepAt) DropStale(host.Stack);
+        if (Count >= _sweepThreshold) DropStale(host.Stack);
         var now = Now.Ticks;
         while (!host.IsHalted && _timers.TryPeek(out var timer, out var at) && at.Due <= now)
         {
             _timers.Dequeue();
-            var late = new TimeSpan(now - at.Due);
-            if (late > WorstLateness) WorstLateness = late;
+            var lateness = new TimeSpan(now - at.Due);
+            if (lateness > WorstLateness) WorstLateness = lateness;
             host.OnAlarm(timer.Component, timer.Timer);
         }
     }
@@ -86,6 +86,6 @@ public sealed class RealClock : IClock
         var live = _timers.UnorderedItems.Where(timer =>
             stack.Components[timer.Element.Component] is not IBacklog owner || !owner.IsStale(timer.Element.Timer));
         _timers = new(live);
-        _sweepAt = Math.Max(FewTimers, 2 * Count);
+        _sweepThreshold = Math.Max(MinSweepThreshold, 2 * Count);
     }
 }

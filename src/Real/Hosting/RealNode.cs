@@ -29,7 +29,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     public bool AdoptsOrphans { get; init; }
 
     /// <summary>The protocol levels that the node offers.</summary>
-    public LevelRange Speaks { get; init; } = LevelRange.Ours;
+    public LevelRange ProtocolLevels { get; init; } = LevelRange.Ours;
 
     /// <summary>Remembers the addresses of arbiters.</summary>
     public HostNames Hosts { get; init; } = new(dataDirectory: null);
@@ -51,7 +51,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
 }
 
 /// <summary>Why a node ended by itself.</summary>
-internal enum NodeEnd
+internal enum NodeEndReason
 {
     /// <summary>The store failed, or the host halted itself.</summary>
     Store,
@@ -90,80 +90,80 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly SharedDisks? _sharedDisks;
     private readonly AgentCommands _commands;
     private readonly AgentRunner _agents;
-    private readonly FenceRunner _power;
+    private readonly FenceRunner _fenceRunner;
     private readonly NodeEvents? _events;
     private CarrierWatch _carrier;
     private EndPoints _endPoints;
-    private int _ended;
+    private int _hasEnded;
 
     public RealNode(
         ClusterConfiguration configuration,
         NodeId self,
-        RealNodePlace place,
+        RealNodePlace options,
         NodeEvents? events = null)
     {
         Self = self;
         _events = events;
-        _endPoints = place.EndPoints;
+        _endPoints = options.EndPoints;
         var name = configuration.NameOf(self);
-        Clock = new RealClock(place.Time);
-        Pump = new NodePump(Clock, name) { Guard = place.Guard };
+        Clock = new RealClock(options.Time);
+        Pump = new NodePump(Clock, name) { Guard = options.Guard };
         Codec = Composition.CodecOf(configuration);
         Network = new UdpNetwork(
-            self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message))
+            self, options.EndPoints, options.Key, Codec, (from, message) => Pump.PostMessage(from, message))
         {
-            Time = place.Time,
+            Time = options.Time,
         };
-        Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
-        _carrier = WatchCarrier(place.EndPoints);
+        Network.ClosedPortFound += node => Pump.PostCommand(new PortClosed(node));
+        _carrier = WatchCarrier(options.EndPoints);
         if (events is not null) Network.Refused.Reported += events.OnPacketsRefused;
         Migration = new StoreMigration(configuration, self);
-        _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable, Migration);
+        _disk = new FileDisk(options.DataDirectory, Codec, Pump.PostDurable, Migration);
         Pump.TurnEnded += _disk.Submit;
         _space = new SpaceWatch(Reserve, Pump.PostCommand);
-        _sharedDisks = place.DiskProgram is { } program ? new SharedDisks(program, place.DataDirectory) : null;
+        _sharedDisks = options.DiskProgram is { } program ? new SharedDisks(program, options.DataDirectory) : null;
         // The files that are created below may need the reserved space if the disk is full.
         using var loan = Reserve.Lend();
-        var notes = new ChildNotes(place.DataDirectory);
-        EndedLeftovers = notes.KillLeftovers();
-        _children = new ChildRunner(place.AdoptsOrphans, notes);
-        _power = new FenceRunner(self, configuration, _children, Pump.PostReply)
+        var notes = new ChildNotes(options.DataDirectory);
+        KilledLeftoverAgents = notes.KillLeftovers();
+        _children = new ChildRunner(options.AdoptsOrphans, notes);
+        _fenceRunner = new FenceRunner(self, configuration, _children, Pump.PostReply)
         {
-            Folder = place.FenceAgentFolder, Disks = _sharedDisks,
+            Folder = options.FenceAgentFolder, Disks = _sharedDisks,
         };
-        _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name);
-        var agents = CreateAgentHost(configuration, place);
+        _commands = new AgentCommands(Path.Combine(options.DataDirectory, "agents"), name);
+        var agents = CreateAgentHost(configuration, options);
         Parameters = new ParameterValidator(agents);
-        ReplacedAgents = new ReplacedAgents(agents, _power);
+        ReplacedAgents = new ReplacedAgentCheck(agents, _fenceRunner);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
         {
-            Ran = events is null ? null : events.OnAgentRan,
+            OnAgentFinished = events is null ? null : events.OnAgentRan,
             Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
-            SawRole = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
+            OnRoleObserved = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
         };
         Stack = Composition.Build(configuration, self);
-        Clients = new ClientPort(Pump.PostAsked, Pump.PostAsked, Pump.Poller, Codec, Stack)
+        Clients = new ClientPort(Pump.PostClientRequest, Pump.PostClientRequest, Pump.Poller, Codec, Stack)
         {
-            IsCrowded = Pump.IsCrowded,
+            IsNodeQueueFull = Pump.IsClientQueueFull,
         };
-        Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply)
+        Witnesses = new WitnessPort(self, options.Key, _children, Pump.PostReply)
         {
-            Time = place.Time, Hosts = place.Hosts, Disks = _sharedDisks,
+            Time = options.Time, Hosts = options.Hosts, Disks = _sharedDisks,
         };
-        _bootNotes = OpenBootNotes(place, events);
-        _host = CreateHost(place);
-        _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
+        _bootNotes = OpenBootNotes(options, events);
+        _host = CreateHost(options);
+        _disk.Failed += reason => End(NodeEndReason.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
         {
-            if (Pump.Fault is { } bug) End(NodeEnd.Bug, $"a bug of ours: {bug}");
-            else End(NodeEnd.Store, _host.HaltReason);
+            if (Pump.Fault is { } bug) End(NodeEndReason.Bug, $"a bug of ours: {bug}");
+            else End(NodeEndReason.Store, _host.HaltReason);
         };
     }
 
     /// <summary>
     /// Raised once if the node ends by itself, with the reason. The node sends and does nothing afterwards.
     /// </summary>
-    public event Action<NodeEnd, string>? Ended;
+    public event Action<NodeEndReason, string>? Ended;
 
     public NodeId Self { get; }
 
@@ -194,11 +194,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public IClusterFile? ClusterFile { get; set; }
 
     /// <summary>Warnings about host names without an address, for the status.</summary>
-    public IReadOnlyList<string> Unresolved { get; set; } = [];
+    public IReadOnlyList<string> UnresolvedHosts { get; set; } = [];
 
     public ParameterValidator Parameters { get; }
 
-    public ReplacedAgents ReplacedAgents { get; }
+    public ReplacedAgentCheck ReplacedAgents { get; }
 
     public StoreReserve Reserve => _disk.Reserve;
 
@@ -207,7 +207,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public StoreMigration Migration { get; }
 
     /// <summary>The number of agents of the previous incarnation that were still running, and were killed.</summary>
-    public int EndedLeftovers { get; }
+    public int KilledLeftoverAgents { get; }
 
     public long Steps => _host.Steps;
 
@@ -231,7 +231,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// Messages about configured resource agents and fence agents that this node cannot run. They are checked at the
     /// start, because the first fencing is the worst moment to find that an agent is missing.
     /// </summary>
-    public IReadOnlyList<string> Missing { get; private set; } = [];
+    public IReadOnlyList<string> MissingAgents { get; private set; } = [];
 
     /// <summary>The result of the last check of the files that hold parameters.</summary>
     public SecretCheck Secrets { get; set; } = new(Unusable: [], Exposed: []);
@@ -256,10 +256,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// </exception>
     public async Task CheckAgentsAsync()
     {
-        Missing = FindMissing(Configuration);
-        var nothing = new ChildSpec(
+        MissingAgents = FindMissingAgents(Configuration);
+        var noOpCommand = new ChildSpec(
             "/bin/sh", ["-c", ":"], Environment: [], Input: "", TimeSpan.FromSeconds(30), IsUrgent: true);
-        var result = await _children.RunAsync(nothing).ConfigureAwait(false);
+        var result = await _children.RunAsync(noOpCommand).ConfigureAwait(false);
         if (result is { End: ChildEnd.Exited, Code: 0 }) return;
         var why = result.LastErrorLine is ""
             ? $"/bin/sh does not end as it should ({result.End})"
@@ -271,16 +271,16 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// Checks the configured parameters against the agents' meta-data. This takes a while, so it is done when the node
     /// is already running. Returns the faults, or none if the configuration has changed meanwhile.
     /// </summary>
-    /// <param name="doubt">Receives warnings about parameters that may still work.</param>
-    public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> doubt)
+    /// <param name="warn">Receives warnings about parameters that may still work.</param>
+    public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> warn)
     {
-        var before = Missing;
+        var missingBefore = MissingAgents;
         var timeouts = new List<Finding?>();
         var faults = await _agents.FindWrongParametersAsync(
-                doubt, (resource, agent) => timeouts.Add(MachineNotices.OfStopTimeout(resource, agent)))
+                warn, (resource, agent) => timeouts.Add(MachineNotices.CheckStopTimeout(resource, agent)))
             .ConfigureAwait(false);
         // ApplyConfiguration replaces the list Missing, so another list means that the configuration has changed.
-        if (!ReferenceEquals(before, Missing)) return [];
+        if (!ReferenceEquals(missingBefore, MissingAgents)) return [];
         ShortTimeouts = [.. timeouts.OfType<Finding>()];
         WrongParameters = faults;
         return faults;
@@ -293,20 +293,21 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void ApplyConfiguration(ClusterConfiguration next, NodeAddresses? addresses)
     {
         _agents.ApplyConfiguration(next);
-        Missing = FindMissing(next);
+        MissingAgents = FindMissingAgents(next);
         WrongParameters = [];
         ShortTimeouts = [];
         Pump.PostCall(() =>
         {
-            if (addresses is not null) Move(addresses, next.Timing);
+            if (addresses is not null) SwitchAddresses(addresses, next.Timing);
             _events?.ApplyConfiguration(next);
-            _power.ApplyConfiguration(next);
+            _fenceRunner.ApplyConfiguration(next);
             _host.OnCommand(new Reconfigured(next, Clock.Date));
         });
     }
 
     /// <summary>Applies new node addresses for the same configuration.</summary>
-    public void ApplyAddresses(NodeAddresses addresses) => Pump.PostCall(() => Move(addresses, Configuration.Timing));
+    public void ApplyAddresses(NodeAddresses addresses) =>
+        Pump.PostCall(() => SwitchAddresses(addresses, Configuration.Timing));
 
     /// <inheritdoc cref="AgentRunner.FindReloadableAsync"/>
     public Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next) =>
@@ -315,16 +316,17 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>
     /// Returns the configuration completed with what its fence agents declare. See <see cref="AgentScopes"/>.
     /// </summary>
-    public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) => _power.ScopeAsync(next, Configuration);
+    public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) =>
+        _fenceRunner.ScopeAsync(next, Configuration);
 
-    /// <inheritdoc cref="FenceRunner.FindMisjudgedAsync"/>
-    public Task<FencingDevice?> FindMisjudgedDeviceAsync() => _power.FindMisjudgedAsync();
+    /// <inheritdoc cref="FenceRunner.FindMisclassifiedDeviceAsync"/>
+    public Task<FencingDevice?> FindMisjudgedDeviceAsync() => _fenceRunner.FindMisclassifiedDeviceAsync();
 
     /// <summary>Reads the node's state on its own thread, between two steps.</summary>
-    public Task<T> AskAsync<T>(Func<Stack, T> question)
+    public Task<T> AskAsync<T>(Func<Stack, T> query)
     {
         var source = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Pump.PostCall(() => source.TrySetResult(question(Stack)));
+        Pump.PostCall(() => source.TrySetResult(query(Stack)));
         return source.Task;
     }
 
@@ -337,20 +339,20 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void ForgetBoot()
     {
         _bootNotes?.Forget();
-        _commands.ForgetBoot();
+        _commands.ResetBootId();
     }
 
     /// <summary>Ends this incarnation as a crash does: queued work is lost, and only durable data remains.</summary>
     public void Dispose()
     {
-        Interlocked.Exchange(ref _ended, 1);
+        Interlocked.Exchange(ref _hasEnded, 1);
         Pump.Dispose();
         Network.Dispose();
         Witnesses.Dispose();
         _carrier.Dispose();
         _children.Dispose();
         _agents.Processes?.Dispose();
-        _power.Dispose();
+        _fenceRunner.Dispose();
         _sharedDisks?.Dispose();
         _space.Dispose();
         _bootNotes?.Dispose();
@@ -360,20 +362,20 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private bool IsCommandHandled(Type commandType) => Stack.Kinds.Any(kind => kind.Commands.Contains(commandType));
 
     /// <summary>Returns null for a node without a local socket, whose path locates the notes.</summary>
-    private BootNotesFile? OpenBootNotes(RealNodePlace place, NodeEvents? events)
+    private BootNotesFile? OpenBootNotes(RealNodePlace options, NodeEvents? events)
     {
-        if (place.Socket == "") return null;
-        return new BootNotesFile(place.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
+        if (options.Socket == "") return null;
+        return new BootNotesFile(options.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
     }
 
-    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place)
+    private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace options)
     {
-        var host = new AgentHost(place.AgentRoot, configuration.NameOf(Self), _commands, _children, place.Socket);
+        var host = new AgentHost(options.AgentRoot, configuration.NameOf(Self), _commands, _children, options.Socket);
         host.ApplyConfiguration(configuration);
         return host;
     }
 
-    private NodeHost CreateHost(RealNodePlace place)
+    private NodeHost CreateHost(RealNodePlace options)
     {
         var history = new ChangeHistory(Stack.Context, () => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
         {
@@ -382,13 +384,14 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var recorder = new ChangeRecorder(Stack, history, _agents, Clock, _events);
         Stack.Of<IMonitoring>().Attach(recorder, _disk.Latency.Read, Pump.PostCommand);
         var pinger = new IcmpPinger(Pump.PostReply);
-        var ports = new Ports(Clock, Network, _disk, _power, recorder.Instances, Clients, pinger)
+        var ports = new Ports(Clock, Network, _disk, _fenceRunner, recorder.Instances, Clients, pinger)
         {
             ClusterFile = this, Witnesses = Witnesses, BootNotes = _bootNotes,
         };
         return new NodeHost(Self, Stack, ports, recorder)
         {
-            Speaks = place.Speaks, Machine = ReadMachine, Evidence = place.Evidence, RefusedUpTo = place.RefusedUpTo,
+            Speaks = options.ProtocolLevels, Machine = ReadMachineFacts, Evidence = options.Evidence,
+            RefusedUpTo = options.RefusedUpTo,
             Entropy = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))),
         };
     }
@@ -404,11 +407,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
         if (Stack.Of<IAttributes>().Find(name) != value) _host.OnCommand(new SetAttribute(name, value, TimeSpan.Zero));
     }
 
-    private MachineFacts ReadMachine() => new(
-        Version, [.. Missing, .. Secrets.Unusable],
-        [.. Network.Refused.Recent.Select(new PacketRefusalText(Configuration).Of)])
+    private MachineFacts ReadMachineFacts() => new(
+        Version, [.. MissingAgents, .. Secrets.Unusable],
+        [.. Network.Refused.Recent.Select(new PacketRefusalText(Configuration).Describe)])
     {
-        Unresolved = Unresolved,
+        Unresolved = UnresolvedHosts,
         AddressesOf = _endPoints.AddressesOf,
         Findings =
         [
@@ -416,23 +419,24 @@ internal sealed class RealNode : IClusterFile, IDisposable
             .. WrongParameters.Select(fault => ParametersWrong.Of(fault)),
             .. KeyFault is { } why ? [KeyFileUnusable.Of(why)] : Array.Empty<Finding>(),
         ],
-        Notices = [.. MachineNotices.OfPriority(Pump.IsRealtime), .. ShortTimeouts],
+        Notices = [.. MachineNotices.CheckPriority(Pump.IsRealtime), .. ShortTimeouts],
         LastChange = LastChange(Configuration.Agreed),
     };
 
-    private List<string> FindMissing(ClusterConfiguration configuration) =>
-        [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];
+    private List<string> FindMissingAgents(ClusterConfiguration configuration) =>
+        [.. _agents.FindUnavailableAgents(),
+            .. configuration.Fencing.Select(_fenceRunner.WhyNotUsable).OfType<string>()];
 
     private CarrierWatch WatchCarrier(EndPoints endPoints) =>
         new([.. OwnAddresses(endPoints)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
 
     private IEnumerable<IPAddress> OwnAddresses(EndPoints endPoints) => endPoints.Of(Self).Select(own => own.Address);
 
-    private void Move(NodeAddresses addresses, TimingOptions next)
+    private void SwitchAddresses(NodeAddresses addresses, TimingOptions nextTiming)
     {
         // The old addresses stay in use until every node can have switched, under the slower of the two timings.
-        var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
-        Network.Move(addresses, slower.TakeUp, Pump.Poller);
+        var slower = nextTiming.Token > Configuration.Timing.Token ? nextTiming : Configuration.Timing;
+        Network.SwitchAddresses(addresses, slower.TakeUp, Pump.Poller);
         _endPoints = addresses.EndPoints;
         if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
@@ -442,9 +446,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _carrier.Start();
     }
 
-    private void End(NodeEnd why, string reason)
+    private void End(NodeEndReason why, string reason)
     {
-        if (Interlocked.Exchange(ref _ended, 1) != 0) return;
+        if (Interlocked.Exchange(ref _hasEnded, 1) != 0) return;
         _host.Halt(reason);
         Ended?.Invoke(why, reason);
     }

@@ -9,27 +9,32 @@ namespace Ocf.Real;
 internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList<string> Exposed)
 {
     /// <summary>Checks the parameter files that the configuration names, and the cluster file itself.</summary>
-    public static SecretCheck Of(ClusterConfiguration cluster, string clusterFile)
+    public static SecretCheck Run(ClusterConfiguration cluster, string clusterFile)
     {
-        var parameters = cluster.Fencing.Select(each => (each.Id, each.Parameters))
-            .Concat(cluster.Resources.Select(each => (each.Id, each.Parameters)))
-            .SelectMany(owner => owner.Parameters.Select(each => (Owner: owner.Id, Name: each.Key, each.Value)))
+        var parameters = cluster.Fencing.Select(parameter => (parameter.Id, parameter.Parameters))
+            .Concat(cluster.Resources.Select(parameter => (parameter.Id, parameter.Parameters)))
+            .SelectMany(
+                owner => owner.Parameters.Select(parameter => (Owner: owner.Id, Name: parameter.Key, parameter.Value)))
             .ToList();
         var unusable =
-            from each in parameters.Where(one => ParameterName.IsFromFile(one.Name)).DistinctBy(one => one.Value)
-            let why = WhyUnusable(each.Value)
+            from parameter in parameters.Where(item => ParameterName.IsFromFile(item.Name))
+                .DistinctBy(item => item.Value)
+            let why = WhyUnusable(parameter.Value)
             where why is not null
-            select $"the agent of {each.Owner}: {each.Name}: {why}";
+            select $"the agent of {parameter.Owner}: {parameter.Name}: {why}";
         // Alerts are checked only for exposure, because the monitor itself reports the files that it cannot use.
-        var ofAlerts =
+        var alertParameters =
             from alert in cluster.Alerts
-            from each in alert.Options.Parameters.Concat(alert.Recipients.SelectMany(one => one.Options.Parameters))
-            select (Owner: alert.Id, Name: each.Key, each.Value);
+            from parameter in alert.Options.Parameters
+                .Concat(alert.Recipients.SelectMany(item => item.Options.Parameters))
+            select (Owner: alert.Id, Name: parameter.Key, parameter.Value);
         // A password is either in a file of its own or in the cluster file. Each file is reported once.
         var exposed =
-            from each in parameters.Concat(ofAlerts)
-            where each.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(each.Name))
-            group each by ParameterName.IsFromFile(each.Name) ? each.Value : Path.GetFullPath(clusterFile) into file
+            from parameter in parameters.Concat(alertParameters)
+            where parameter.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(parameter.Name))
+            group parameter by ParameterName.IsFromFile(parameter.Name)
+                ? parameter.Value
+                : Path.GetFullPath(clusterFile) into file
             where IsWorldReadable(file.Key)
             select $"{file.Key} is world-readable and has the '{ParameterName.ForAgent(file.First().Name)}' of "
                 + $"{file.First().Owner}: chmod o-r {file.Key}";

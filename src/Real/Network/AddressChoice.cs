@@ -14,13 +14,13 @@ internal sealed record AddressChoice(Func<IPAddress, bool> IsLocal, Func<IPAddre
     /// <summary>An arbitrary port for the route lookup. Nothing is sent to it.</summary>
     private const int AnyPort = 9;
 
-    public static AddressChoice OfThisMachine { get; } = new(NodeSocket.IsLocal, AskRoutingTable);
+    public static AddressChoice OfThisMachine { get; } = new(NodeSocket.IsLocal, FindSourceAddress);
 
     /// <summary>Chooses an address for this node, and for each peer the one that is nearest to it.</summary>
     /// <param name="candidates">The addresses of each node, in the order of preference that all nodes share.</param>
     /// <param name="self">The index of this node.</param>
     /// <returns>The address of each node; null for a node without a candidate.</returns>
-    public IPAddress?[] Among(IPAddress[][] candidates, int self)
+    public IPAddress?[] Choose(IPAddress[][] candidates, int self)
     {
         if (candidates.All(each => each.Length <= 1))
             return Array.ConvertAll(candidates, each => each.FirstOrDefault());
@@ -45,13 +45,13 @@ internal sealed record AddressChoice(Func<IPAddress, bool> IsLocal, Func<IPAddre
     /// </summary>
     private IPAddress? Nearest(IPAddress[] addresses, IPAddress? own) => addresses
         .OrderByDescending(each => own?.Equals(SourceFor(each)) == true)
-        .ThenByDescending(each => own is null ? 0 : CommonPrefix(each, own))
+        .ThenByDescending(each => own is null ? 0 : CommonPrefixBits(each, own))
         .FirstOrDefault();
 
-    private static int CommonPrefix(IPAddress one, IPAddress other)
+    private static int CommonPrefixBits(IPAddress first, IPAddress second)
     {
         var bits = 0;
-        foreach (var (left, right) in one.GetAddressBytes().Zip(other.GetAddressBytes()))
+        foreach (var (left, right) in first.GetAddressBytes().Zip(second.GetAddressBytes()))
         {
             bits += byte.LeadingZeroCount((byte)(left ^ right));
             if (left != right) break;
@@ -63,7 +63,7 @@ internal sealed record AddressChoice(Func<IPAddress, bool> IsLocal, Func<IPAddre
     /// <summary>
     /// Returns the source address that the kernel would use for that peer. Connecting a datagram socket sends nothing.
     /// </summary>
-    private static IPAddress? AskRoutingTable(IPAddress peer)
+    private static IPAddress? FindSourceAddress(IPAddress peer)
     {
         try
         {

@@ -17,24 +17,24 @@ internal static unsafe partial class AddressInfo
     public static IPAddress[] Resolve(string name)
     {
         var hints = new Entry { SocketType = Datagram };
-        if (Get(name, service: 0, &hints, out var first) != 0) return [];
+        if (GetAddrInfo(name, service: 0, &hints, out var first) != 0) return [];
         var found = new List<IPAddress>();
-        for (var each = first; each is not null; each = each->Next)
+        for (var entry = first; entry is not null; entry = entry->Next)
         {
             // The address is at offset 4 of struct sockaddr_in, and at offset 8 of struct sockaddr_in6.
-            if (each->Family == Internet) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 4, 4)));
-            if (each->Family == Internet6) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 8, 16)));
+            if (entry->Family == Internet) found.Add(new IPAddress(new ReadOnlySpan<byte>(entry->Address + 4, 4)));
+            if (entry->Family == Internet6) found.Add(new IPAddress(new ReadOnlySpan<byte>(entry->Address + 8, 16)));
         }
 
-        Free(first);
+        FreeAddrInfo(first);
         return [.. found];
     }
 
     [LibraryImport("libc", EntryPoint = "getaddrinfo", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Get(string name, nint service, Entry* hints, out Entry* first);
+    private static partial int GetAddrInfo(string name, nint service, Entry* hints, out Entry* first);
 
     [LibraryImport("libc", EntryPoint = "freeaddrinfo")]
-    private static partial void Free(Entry* first);
+    private static partial void FreeAddrInfo(Entry* first);
 
     /// <summary><c>struct addrinfo</c> of a 64-bit Linux.</summary>
     [StructLayout(LayoutKind.Explicit, Size = 48)]

@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// both again. Linux announces such changes over netlink. Where netlink is forbidden, a loss is detected only by the
 /// silence of the peers.
 /// </summary>
-internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, Action<bool> changed) : IDisposable
+internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, Action<bool> onChanged) : IDisposable
 {
     private const int Netlink = 16; // AF_NETLINK
     private const int Raw = 3; // SOCK_RAW
@@ -22,20 +22,21 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
     private const int OffsetIPv6 = 8;
 
     // struct sockaddr_nl: the family, any port, and RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.
-    private static readonly int[] LinkChanges = [Netlink, 0, 0x1 | 0x10 | 0x100];
+    private static readonly int[] SubscriptionAddress = [Netlink, 0, 0x1 | 0x10 | 0x100];
 
     // The addresses that some interface has had at some time.
-    private readonly HashSet<IPAddress> _seen = [];
+    private readonly HashSet<IPAddress> _seenAddresses = [];
     private Socket? _socket;
 
     public IReadOnlyList<IPAddress> Addresses => addresses;
 
     public void Start()
     {
-        var descriptor = Open(Netlink, Raw | Libc.CloseOnExec, protocol: 0);
+        var descriptor = OpenSocket(Netlink, Raw | Libc.CloseOnExec, protocol: 0);
         if (descriptor < 0) return;
         _socket = new Socket(new SafeSocketHandle(descriptor, ownsHandle: true));
-        if (Bind(descriptor, LinkChanges, LinkChanges.Length * sizeof(int)) == 0) _ = WatchAsync(_socket);
+        if (Bind(descriptor, SubscriptionAddress, SubscriptionAddress.Length * sizeof(int)) == 0)
+            _ = WatchAsync(_socket);
     }
 
     public void Dispose() => _socket?.Dispose();
@@ -46,13 +47,13 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         // A netlink message only triggers the next check, so its content is not needed.
         var ignored = new byte[1];
-        var had = true;
+        var hadCarrier = true;
         while (true)
         {
             // Count, unlike Any, checks every address. That records each as seen, so that its later loss is recognised.
-            var has = addresses.Count(HasCarrier) > 0;
-            if (has != had) changed(has);
-            had = has;
+            var hasCarrier = addresses.Count(HasCarrier) > 0;
+            if (hasCarrier != hadCarrier) onChanged(hasCarrier);
+            hadCarrier = hasCarrier;
             try
             {
                 await socket.ReceiveAsync(ignored).ConfigureAwait(false);
@@ -74,36 +75,36 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
     /// </summary>
     private unsafe bool HasCarrier(IPAddress own)
     {
-        if (List(out var first) != 0) return true;
+        if (GetIfAddrs(out var first) != 0) return true;
         var isIPv6 = own.AddressFamily == AddressFamily.InterNetworkV6;
         var (family, offset) = isIPv6 ? (FamilyIPv6, OffsetIPv6) : (FamilyIPv4, OffsetIPv4);
-        var wanted = own.GetAddressBytes();
+        var ownBytes = own.GetAddressBytes();
         var isFound = false;
         var isUp = false;
-        for (var each = first; each is not null; each = each->Next)
+        for (var entry = first; entry is not null; entry = entry->Next)
         {
-            if (each->Address is null || *(ushort*)each->Address != family) continue;
-            if (!new ReadOnlySpan<byte>(each->Address + offset, wanted.Length).SequenceEqual(wanted)) continue;
+            if (entry->Address is null || *(ushort*)entry->Address != family) continue;
+            if (!new ReadOnlySpan<byte>(entry->Address + offset, ownBytes.Length).SequenceEqual(ownBytes)) continue;
             isFound = true;
-            isUp |= (each->Flags & LowerUp) != 0;
+            isUp |= (entry->Flags & LowerUp) != 0;
         }
 
-        Free(first);
-        if (isFound) _seen.Add(own);
-        return isUp || !_seen.Contains(own);
+        FreeIfAddrs(first);
+        if (isFound) _seenAddresses.Add(own);
+        return isUp || !_seenAddresses.Contains(own);
     }
 
     [LibraryImport("libc", EntryPoint = "socket")]
-    private static partial int Open(int family, int type, int protocol);
+    private static partial int OpenSocket(int family, int type, int protocol);
 
     [LibraryImport("libc", EntryPoint = "bind")]
     private static partial int Bind(int socket, ReadOnlySpan<int> address, int length);
 
     [LibraryImport("libc", EntryPoint = "getifaddrs")]
-    private static unsafe partial int List(out Entry* first);
+    private static unsafe partial int GetIfAddrs(out Entry* first);
 
     [LibraryImport("libc", EntryPoint = "freeifaddrs")]
-    private static unsafe partial void Free(Entry* first);
+    private static unsafe partial void FreeIfAddrs(Entry* first);
 
     /// <summary>The beginning of <c>struct ifaddrs</c> of a 64-bit Linux.</summary>
     [StructLayout(LayoutKind.Explicit)]

@@ -14,14 +14,14 @@ internal static unsafe partial class ClosedPorts
 
     private const int ErrorQueue = 0x2000; // MSG_ERRQUEUE
     private const int DoNotWait = 0x40; // MSG_DONTWAIT
-    private const int MaxControl = 512;
+    private const int MaxControlLength = 512;
     private const int LevelIPv4 = 0; // IPPROTO_IP
     private const int LevelIPv6 = 41; // IPPROTO_IPV6
     private const int ReceiveErrorsIPv4 = 11; // IP_RECVERR
     private const int ReceiveErrorsIPv6 = 25; // IPV6_RECVERR
 
     /// <summary>The header of a control message comes before its contents: a length, a level and a type.</summary>
-    private static readonly int ControlHeader = sizeof(nint) + 2 * sizeof(int);
+    private static readonly int ControlHeaderLength = sizeof(nint) + 2 * sizeof(int);
 
     /// <summary>Makes the kernel keep ICMP errors in the socket's error queue.</summary>
     public static void Enable(Socket socket)
@@ -33,15 +33,15 @@ internal static unsafe partial class ClosedPorts
 
     /// <summary>Dequeues the next error; returns false if there is none.</summary>
     /// <param name="to">Receives the address whose port is closed; unchanged if the error is of another kind.</param>
-    public static bool TryTake(Socket socket, SocketAddress to)
+    public static bool TryDequeueError(Socket socket, SocketAddress to)
     {
         var name = stackalloc byte[to.Buffer.Length];
-        var control = stackalloc byte[MaxControl];
-        var header = new Header(name, to.Buffer.Length, control, MaxControl);
+        var control = stackalloc byte[MaxControlLength];
+        var header = new Header(name, to.Buffer.Length, control, MaxControlLength);
         if (Receive((int)socket.Handle, &header, ErrorQueue | DoNotWait) < 0) return false;
         // The control message holds a struct sock_extended_err, whose first field is the error number.
-        var isRefused = header.ControlLength >= ControlHeader + sizeof(int)
-            && *(int*)(control + ControlHeader) == ConnectionRefused;
+        var isRefused = header.ControlLength >= ControlHeaderLength + sizeof(int)
+            && *(int*)(control + ControlHeaderLength) == ConnectionRefused;
         if (isRefused) new ReadOnlySpan<byte>(name, to.Size).CopyTo(to.Buffer.Span);
         return true;
     }

@@ -12,13 +12,13 @@ public sealed record ClusterKey
     public const int MinBytes = 32;
     public const int MaxBytes = 4096;
 
-    private readonly byte[] _root;
+    private readonly byte[] _rootSecret;
 
     private ClusterKey(byte[] root, string cluster)
     {
         Name = cluster;
         Id = SHA256.HashData(Encoding.UTF8.GetBytes("ocf cluster " + cluster))[..FrameHeader.ClusterIdLength];
-        _root = root;
+        _rootSecret = root;
     }
 
     public string Name { get; }
@@ -27,7 +27,7 @@ public sealed record ClusterKey
     public ClusterKey? Former { get; init; }
 
     /// <summary>The accepted keys: this one, and then the previous one if there is any.</summary>
-    internal ClusterKey[] Known => Former is { } previous ? [this, previous] : [this];
+    internal ClusterKey[] AcceptedKeys => Former is { } previous ? [this, previous] : [this];
 
     /// <summary>
     /// The unencrypted id of the cluster in packets, which distinguishes those of another cluster from forged ones.
@@ -47,7 +47,7 @@ public sealed record ClusterKey
         exported.Length == SHA256.HashSizeInBytes ? new ClusterKey(exported.ToArray(), cluster) : null;
 
     /// <summary>The secret from which the keys of packets are derived. It does not reveal the key file.</summary>
-    internal byte[] Export() => [.. _root];
+    internal byte[] Export() => [.. _rootSecret];
 
     /// <summary>Reads a key file, and refuses one that other users of this machine can read.</summary>
     public static ClusterKey Load(string path, string cluster)
@@ -59,9 +59,10 @@ public sealed record ClusterKey
                 + $"a new cluster make one with: ocf node keygen {path}");
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         var mode = File.GetUnixFileMode(path);
-        const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
-            | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
-        if ((mode & others) != 0)
+        const UnixFileMode groupAndOtherAccess =
+            UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
+                | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
+        if ((mode & groupAndOtherAccess) != 0)
             throw new ConfigurationFault($"{path}: other users can reach the cluster key; run: chmod 600 {path}");
         if (new FileInfo(path).Length > MaxBytes)
             throw new ConfigurationFault($"{path}: a cluster key has at most {MaxBytes} bytes");
@@ -78,9 +79,10 @@ public sealed record ClusterKey
     /// <summary>Makes a new key file that only its owner can read. Never replaces one.</summary>
     public static void Create(string path) => DurableFile.Create(path, RandomNumberGenerator.GetBytes(MinBytes));
 
-    /// <summary>Returns the index of a key in <see cref="Known"/>, or -1 if it is not there.</summary>
+    /// <summary>Returns the index of a key in <see cref="AcceptedKeys"/>, or -1 if it is not there.</summary>
     internal int IndexOf(ClusterKey other) =>
-        Array.FindIndex(Known, each => CryptographicOperations.FixedTimeEquals(each._root, other._root));
+        Array.FindIndex(
+            AcceptedKeys, each => CryptographicOperations.FixedTimeEquals(each._rootSecret, other._rootSecret));
 
     /// <summary>
     /// Derives a key for one purpose and context. For example, each direction between two nodes gets its own key.
@@ -88,8 +90,8 @@ public sealed record ClusterKey
     internal byte[] Derive(string purpose, ReadOnlySpan<byte> context, int length)
     {
         var info = new byte[Encoding.UTF8.GetByteCount(purpose) + context.Length];
-        var used = Encoding.UTF8.GetBytes(purpose, info);
-        context.CopyTo(info.AsSpan(used));
-        return HKDF.Expand(HashAlgorithmName.SHA256, _root, length, info);
+        var purposeLength = Encoding.UTF8.GetBytes(purpose, info);
+        context.CopyTo(info.AsSpan(purposeLength));
+        return HKDF.Expand(HashAlgorithmName.SHA256, _rootSecret, length, info);
     }
 }

@@ -16,9 +16,9 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
 
     // Pinned, because the headers point into both.
     private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(maxBytes, pinned: true);
-    private readonly Details[] _details = GC.AllocateArray<Details>(maxCount, pinned: true);
+    private readonly Details[] _slots = GC.AllocateArray<Details>(maxCount, pinned: true);
     private readonly Header[] _headers = new Header[maxCount];
-    private int _used;
+    private int _usedBytes;
 
     /// <summary>The number of datagrams that were added for sending.</summary>
     public int Count { get; private set; }
@@ -26,13 +26,13 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     /// <summary>Adds a datagram for sending. Returns false if the batch has no room for it.</summary>
     public bool TryAdd(SocketAddress to, ReadOnlySpan<byte> bytes)
     {
-        if (Count == maxCount || bytes.Length > maxBytes - _used) return false;
-        bytes.CopyTo(_bytes.AsSpan(_used));
-        var details = Prepare(Count, _used, bytes.Length);
-        to.Buffer.Span[..to.Size].CopyTo(new Span<byte>(details->Extra, Details.MaxExtra));
-        _headers[Count] = new Header(details) { Name = details->Extra, NameLength = to.Size };
+        if (Count == maxCount || bytes.Length > maxBytes - _usedBytes) return false;
+        bytes.CopyTo(_bytes.AsSpan(_usedBytes));
+        var slot = PrepareSlot(Count, _usedBytes, bytes.Length);
+        to.Buffer.Span[..to.Size].CopyTo(new Span<byte>(slot->Extra, Details.MaxExtra));
+        _headers[Count] = new Header(slot) { Name = slot->Extra, NameLength = to.Size };
         Count++;
-        _used += bytes.Length;
+        _usedBytes += bytes.Length;
         return true;
     }
 
@@ -49,16 +49,16 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     public bool TrySendPart(int index, int start, int length)
     {
         Invariant.That(start + length <= LengthOf(index));
-        var part = new Details { Bytes = _details[index].Bytes + start, Length = length };
-        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], count: 1, DoNotWait) == 1;
+        var part = new Details { Bytes = _slots[index].Bytes + start, Length = length };
+        return Send(socket.SafeHandle, [_headers[index] with { Vectors = &part }], count: 1, DoNotWait) == 1;
     }
 
-    public int LengthOf(int index) => (int)_details[index].Length;
+    public int LengthOf(int index) => (int)_slots[index].Length;
 
     public void Clear()
     {
         Count = 0;
-        _used = 0;
+        _usedBytes = 0;
     }
 
     /// <summary>Receives the waiting datagrams without blocking. Each gets an equal share of the buffer.</summary>
@@ -67,14 +67,14 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     /// </returns>
     public int Receive()
     {
-        var room = maxBytes / maxCount;
+        var bytesPerDatagram = maxBytes / maxCount;
         for (var i = 0; i < maxCount; i++)
         {
-            var details = Prepare(i, i * room, room);
-            _headers[i] = new Header(details)
+            var slot = PrepareSlot(i, i * bytesPerDatagram, bytesPerDatagram);
+            _headers[i] = new Header(slot)
             {
-                Name = details->Source, NameLength = Details.MaxSource,
-                Control = details->Extra, ControlLength = Details.MaxExtra,
+                Name = slot->Source, NameLength = Details.MaxSource,
+                Control = slot->Extra, ControlLength = Details.MaxExtra,
             };
         }
 
@@ -83,10 +83,10 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
 
     /// <summary>Returns a received datagram, which is valid until the next receive.</summary>
     /// <param name="control">The kernel's control message for the datagram.</param>
-    public ReadOnlySpan<byte> Received(int index, out ReadOnlySpan<byte> control)
+    public ReadOnlySpan<byte> GetReceived(int index, out ReadOnlySpan<byte> control)
     {
         control = new ReadOnlySpan<byte>(_headers[index].Control, (int)_headers[index].ControlLength);
-        return new ReadOnlySpan<byte>(_details[index].Bytes, _headers[index].Received);
+        return new ReadOnlySpan<byte>(_slots[index].Bytes, _headers[index].GetReceived);
     }
 
     /// <summary>Returns the source address of a received datagram.</summary>
@@ -98,12 +98,12 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     }
 
     /// <summary>Points the I/O vector of a datagram at a range of the buffer.</summary>
-    private Details* Prepare(int index, int start, int length)
+    private Details* PrepareSlot(int index, int start, int length)
     {
-        var details = (Details*)Unsafe.AsPointer(ref _details[index]);
-        details->Bytes = (byte*)Unsafe.AsPointer(ref _bytes[start]);
-        details->Length = length;
-        return details;
+        var slot = (Details*)Unsafe.AsPointer(ref _slots[index]);
+        slot->Bytes = (byte*)Unsafe.AsPointer(ref _bytes[start]);
+        slot->Length = length;
+        return slot;
     }
 
     [LibraryImport("libc", EntryPoint = "sendmmsg", SetLastError = true)]
@@ -130,14 +130,14 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
 
     /// <summary><c>struct mmsghdr</c> of a 64-bit Linux.</summary>
     [StructLayout(LayoutKind.Explicit, Size = 64)]
-    private struct Header(Details* parts)
+    private struct Header(Details* vectors)
     {
         [FieldOffset(0)] public byte* Name;
         [FieldOffset(8)] public int NameLength;
-        [FieldOffset(16)] public Details* Parts = parts;
-        [FieldOffset(24)] private readonly nint _count = 1;
+        [FieldOffset(16)] public Details* Vectors = vectors;
+        [FieldOffset(24)] private readonly nint _vectorCount = 1;
         [FieldOffset(32)] public byte* Control;
         [FieldOffset(40)] public nint ControlLength;
-        [FieldOffset(56)] public int Received;
+        [FieldOffset(56)] public int GetReceived;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class EndPoints(params IReadOnlyList<IReadOnlyList<IPEndPoint?>>
     /// <exception cref="ConfigurationFault">
     /// Another node in the same network has a different address family.
     /// </exception>
-    public IPEndPoint[] Of(NodeId node) => [.. Networks.Select(network => OwnOf(node, network))];
+    public IPEndPoint[] Of(NodeId node) => [.. Networks.Select(network => EndPointIn(node, network))];
 
     /// <summary>
     /// Returns the addresses of the node with that number, by network, up to the first one that is unknown.
@@ -28,7 +28,7 @@ internal sealed class EndPoints(params IReadOnlyList<IReadOnlyList<IPEndPoint?>>
         .. Networks.Select(network => $"{network.ElementAtOrDefault(number)?.Address}").TakeWhile(each => each != ""),
     ];
 
-    private static IPEndPoint OwnOf(NodeId node, IReadOnlyList<IPEndPoint?> network)
+    private static IPEndPoint EndPointIn(NodeId node, IReadOnlyList<IPEndPoint?> network)
     {
         var own = network[node.Index] ?? throw new ArgumentException("this node has no address", nameof(node));
         foreach (var endPoint in network)

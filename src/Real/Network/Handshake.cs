@@ -7,8 +7,8 @@ namespace Ocf.Real;
 /// challenge in a greeting and trusts only an answer to it, so no recorded packet can open a session after either side
 /// restarts. It takes one round trip, or at most two during a key rotation, because greetings use each key in turn.
 /// </summary>
-/// <param name="own">This node's session id, which identifies its incarnation.</param>
-internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own)
+/// <param name="ownSession">This node's session id, which identifies its incarnation.</param>
+internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] ownSession)
 {
     public const int FrameLength = FrameHeader.Length + MacLength;
 
@@ -16,16 +16,17 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     /// A flag in the counter of a greeting: the sender can decrypt <see cref="FrameKind.DigestData"/>. Earlier releases
     /// leave the counter at zero and ignore it.
     /// </summary>
-    public const ulong OpensDigests = 1;
+    public const ulong SupportsDigests = 1;
 
     /// <summary>A second flag in that counter: the sender can unpack <see cref="MessageBundles"/>.</summary>
-    public const ulong OpensBundles = 2;
+    public const ulong SupportsBundles = 2;
 
     private const int MacLength = 32;
 
-    private readonly byte[][] _macKeys = [.. key.Known.Select(each => each.Derive("hello", context: [], MacLength))];
+    private readonly byte[][] _macKeys =
+        [.. key.AcceptedKeys.Select(each => each.Derive("hello", context: [], MacLength))];
     private byte[]? _challenge;
-    private int _greetings;
+    private int _greetingCount;
 
     /// <summary>
     /// Writes a greeting. The challenge stays the same until it is answered: on a link slower than our timeout the
@@ -34,15 +35,15 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     public void WriteHello(Span<byte> frame)
     {
         _challenge ??= RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
-        var keyIndexToTry = _greetings % _macKeys.Length;
-        _greetings++;
+        var keyIndexToTry = _greetingCount % _macKeys.Length;
+        _greetingCount++;
         Write(frame, FrameKind.Hello, _challenge, keyIndexToTry);
     }
 
     /// <summary>Writes the answer to a peer's greeting.</summary>
-    /// <param name="known">The index of the key with which the greeting was made.</param>
-    public void WriteAnswer(Span<byte> frame, ReadOnlySpan<byte> challenge, int known) =>
-        Write(frame, FrameKind.Answer, challenge, known);
+    /// <param name="keyIndex">The index of the key with which the greeting was made.</param>
+    public void WriteAnswer(Span<byte> frame, ReadOnlySpan<byte> challenge, int keyIndex) =>
+        Write(frame, FrameKind.Answer, challenge, keyIndex);
 
     /// <summary>Authenticates a greeting or an answer.</summary>
     /// <returns>The index of the key with which it was made; -1 if no key matches.</returns>
@@ -63,16 +64,17 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     /// Whether the answer matches the pending challenge. True only once for each challenge, because a replayed answer
     /// proves nothing.
     /// </summary>
-    public bool Settles(ReadOnlySpan<byte> answer)
+    public bool TryAcceptAnswer(ReadOnlySpan<byte> answer)
     {
         if (_challenge is null || !FrameHeader.Bound(answer).SequenceEqual(_challenge)) return false;
         _challenge = null;
         return true;
     }
 
-    private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int known)
+    private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int keyIndex)
     {
-        new FrameHeader(kind, self, peer, OpensDigests | OpensBundles).Write(frame, key.Id, own, bound);
-        HMACSHA256.HashData(_macKeys[known], frame[..FrameHeader.Length], frame.Slice(FrameHeader.Length, MacLength));
+        new FrameHeader(kind, self, peer, SupportsDigests | SupportsBundles).Write(frame, key.Id, ownSession, bound);
+        HMACSHA256.HashData(
+            _macKeys[keyIndex], frame[..FrameHeader.Length], frame.Slice(FrameHeader.Length, MacLength));
     }
 }

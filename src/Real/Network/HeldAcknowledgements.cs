@@ -14,27 +14,27 @@ internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
     /// The most acknowledgements that are merged into one. It is a quarter of a link's window, so that the sender need
     /// not stop.
     /// </summary>
-    public const int MaxJoined = 8;
+    public const int MaxMerged = 8;
 
     /// <summary>The longest delay, in milliseconds; far below the link's retransmission timeout.</summary>
-    public const int MaxDelay = 5;
+    public const int MaxDelayMs = 5;
 
     private readonly (Acknowledge Last, int Count)[] _held = new (Acknowledge, int)[NodeSet.Capacity];
     private NodeSet _peers;
-    private long _due;
+    private long _deadline;
 
     /// <summary>Delays an acknowledgement, replacing the one that is already held for that peer.</summary>
     /// <param name="now">The current time in milliseconds, the unit of all times in this class.</param>
     public void Hold(NodeId peer, Acknowledge acknowledge, long now)
     {
-        if (_peers.IsEmpty) _due = now + MaxDelay;
+        if (_peers.IsEmpty) _deadline = now + MaxDelayMs;
         _peers += peer;
         _held[peer.Index] = (acknowledge, _held[peer.Index].Count + 1);
-        if (_held[peer.Index].Count == MaxJoined) Release(peer);
+        if (_held[peer.Index].Count == MaxMerged) Release(peer);
     }
 
     /// <summary>Returns the milliseconds until the held acknowledgements must be sent; -1 if none is held.</summary>
-    public int UntilDue(long now) => _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _due - now);
+    public int UntilDue(long now) => _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _deadline - now);
 
     public void ReleaseDue(long now)
     {

@@ -18,25 +18,25 @@ internal sealed class HostNames
 
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
 
-    private readonly ConcurrentDictionary<string, IPAddress[]> _known = new();
+    private readonly ConcurrentDictionary<string, IPAddress[]> _addressesByName = new();
     private readonly Dictionary<string, Task<IPAddress[]>> _lookups = [];
     private readonly string? _file;
-    private readonly Lock _saving = new();
+    private readonly Lock _saveLock = new();
 
     // Keyed by HOST:PORT, the most recent last. They are kept apart from the nodes' names, because an arbiter may have
     // the name of a node, whose address it must not change.
     private volatile (string Key, IPAddress Address)[] _arbiters = [];
 
     // The lines of the file that describe nodes, and the whole file as it was last read or written.
-    private string _ofNodes = "";
-    private string _saved = "";
+    private string _nodeLines = "";
+    private string _savedText = "";
 
     /// <param name="dataDirectory">Null to remember nothing.</param>
     public HostNames(string? dataDirectory)
     {
         _file = dataDirectory is null ? null : Path.Combine(dataDirectory, "addresses");
-        if (File.Exists(_file)) _saved = File.ReadAllText(_file);
-        foreach (var line in _saved.Split('\n')) LoadLine(line);
+        if (File.Exists(_file)) _savedText = File.ReadAllText(_file);
+        foreach (var line in _savedText.Split('\n')) LoadLine(line);
     }
 
     /// <summary>Resolves a name. It may block indefinitely.</summary>
@@ -50,35 +50,35 @@ internal sealed class HostNames
     public static IEnumerable<string> NamesOf(ClusterConfiguration cluster, NodeSet nodes) =>
         nodes.Select(node => cluster.Nodes[node.Index]).SelectMany(node => node.Addresses).Where(IsName).Distinct();
 
-    public static string NotResolved(string name) =>
+    public static string DescribeUnresolved(string name) =>
         $"the host name '{name}' does not resolve to an address that other machines can reach; add it to DNS or "
         + "/etc/hosts (127.0.1.1 does not count), or use an IP address";
 
     /// <summary>Returns the addresses of an IP literal or a known name, in the same order on all nodes.</summary>
     public IPAddress[] AddressesOf(string host) =>
-        IPAddress.TryParse(host, out var literal) ? [literal] : _known.GetValueOrDefault(host, []);
+        IPAddress.TryParse(host, out var literal) ? [literal] : _addressesByName.GetValueOrDefault(host, []);
 
-    public string[] UnknownOf(ClusterConfiguration cluster) =>
-        [.. NamesOf(cluster, cluster.AllNodes).Where(name => !_known.ContainsKey(name))];
+    public string[] UnresolvedNames(ClusterConfiguration cluster) =>
+        [.. NamesOf(cluster, cluster.AllNodes).Where(name => !_addressesByName.ContainsKey(name))];
 
     /// <summary>
     /// Looks up the names whose remembered addresses do not suffice: unknown names, and this node's own if the machine
     /// has lost that address.
     /// </summary>
     public Task PrepareAsync(ClusterConfiguration cluster, NodeId self) => LookUpAsync(
-        NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name))).Union(UnknownOf(cluster)));
+        NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name))).Union(UnresolvedNames(cluster)));
 
     /// <summary>
     /// Looks up the names of the silent nodes, and this node's own if it hears no peer. A node that is in contact keeps
     /// its address, so that a wrong answer cannot split the cluster.
     /// </summary>
     /// <returns>Whether an address has changed.</returns>
-    public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet heard)
+    public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet reachable)
     {
-        var silent = NamesOf(cluster, cluster.AllNodes).Except(NamesOf(cluster, heard & cluster.AllNodes));
+        var silent = NamesOf(cluster, cluster.AllNodes).Except(NamesOf(cluster, reachable & cluster.AllNodes));
         string[] own = [.. NamesOf(cluster, NodeSet.Of(self))];
-        var peerLookup = LookUpAsync(silent.Except(own).Union(UnknownOf(cluster)));
-        var ownLookup = LookUpAsync(heard.IsEmpty ? own : [], mustBeLocal: true);
+        var peerLookup = LookUpAsync(silent.Except(own).Union(UnresolvedNames(cluster)));
+        var ownLookup = LookUpAsync(reachable.IsEmpty ? own : [], mustBeLocal: true);
         var changes = await Task.WhenAll(peerLookup, ownLookup).ConfigureAwait(false);
         return changes.Contains(true);
     }
@@ -88,9 +88,9 @@ internal sealed class HostNames
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> LookUpAsync(IEnumerable<string> names, bool mustBeLocal = false)
     {
-        var lookups = names.ToDictionary(name => name, Begin);
-        Task all = Task.WhenAll(lookups.Values);
-        await all.WaitAsync(LookupTimeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var lookups = names.ToDictionary(name => name, StartLookup);
+        Task allLookups = Task.WhenAll(lookups.Values);
+        await allLookups.WaitAsync(LookupTimeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var hasChanged = false;
         foreach (var (name, lookup) in lookups.Where(each => each.Value.IsCompleted))
         {
@@ -98,7 +98,7 @@ internal sealed class HostNames
             var found = await lookup.ConfigureAwait(false);
             if (found.Length == 0 || (mustBeLocal && !IsLocal(found))) continue;
             hasChanged |= !found.SequenceEqual(AddressesOf(name));
-            _known[name] = found;
+            _addressesByName[name] = found;
         }
 
         return hasChanged;
@@ -108,12 +108,12 @@ internal sealed class HostNames
     /// Gives each new host name that is not resolved yet the addresses of the one that it replaces, so that its node
     /// stays reachable.
     /// </summary>
-    public void Inherit(ClusterConfiguration previous, ClusterConfiguration next)
+    public void InheritAddresses(ClusterConfiguration previous, ClusterConfiguration next)
     {
         foreach (var node in previous.AllNodes & next.AllNodes)
         foreach (var (old, host) in previous.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses))
             if (IsName(host) && AddressesOf(old) is [_, ..] addresses)
-                _known.TryAdd(host, addresses);
+                _addressesByName.TryAdd(host, addresses);
     }
 
     /// <summary>Returns the end points of all nodes from the remembered addresses, without any lookup.</summary>
@@ -127,30 +127,30 @@ internal sealed class HostNames
     /// <summary>Saves the known addresses of the nodes to disk.</summary>
     public void Save(ClusterConfiguration cluster)
     {
-        var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_known.ContainsKey)
+        var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_addressesByName.ContainsKey)
             .Select(name => $"{name} {string.Join(' ', AddressesOf(name).AsEnumerable())}\n"));
-        lock (_saving)
+        lock (_saveLock)
         {
-            _ofNodes = text;
-            Write();
+            _nodeLines = text;
+            WriteFile();
         }
     }
 
     /// <summary>Returns the address at which the arbiter last proved its identity; null if it never has.</summary>
-    public IPAddress? LastOf(ArbiterAddress arbiter) =>
+    public IPAddress? LastAddressOf(ArbiterAddress arbiter) =>
         Array.Find(_arbiters, each => each.Key == KeyOf(arbiter)).Address;
 
     /// <summary>Persists the address at which an arbiter was reached. Blocks on the disk.</summary>
     public void Remember(ArbiterAddress arbiter, IPAddress address)
     {
-        if (!IsName(arbiter.Host) || address.Equals(LastOf(arbiter))) return;
-        lock (_saving)
+        if (!IsName(arbiter.Host) || address.Equals(LastAddressOf(arbiter))) return;
+        lock (_saveLock)
         {
             var others = _arbiters.Where(each => each.Key != KeyOf(arbiter)).TakeLast(MaxArbiters - 1);
             _arbiters = [.. others, (KeyOf(arbiter), address)];
             try
             {
-                Write();
+                WriteFile();
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {
@@ -180,15 +180,15 @@ internal sealed class HostNames
             return;
         }
 
-        _known[name] = [.. addresses.Select(IPAddress.Parse)];
-        _ofNodes = $"{_ofNodes}{line}\n";
+        _addressesByName[name] = [.. addresses.Select(IPAddress.Parse)];
+        _nodeLines = $"{_nodeLines}{line}\n";
     }
 
-    private void Write()
+    private void WriteFile()
     {
-        var text = _ofNodes + string.Concat(_arbiters.Select(each => $"{each.Key} {each.Address}\n"));
-        if (_file is not null && text != _saved) DurableFile.Replace(_file, Encoding.UTF8.GetBytes(text));
-        _saved = text;
+        var text = _nodeLines + string.Concat(_arbiters.Select(each => $"{each.Key} {each.Address}\n"));
+        if (_file is not null && text != _savedText) DurableFile.Replace(_file, Encoding.UTF8.GetBytes(text));
+        _savedText = text;
     }
 
     /// <summary>Returns the end point of each node in one network; null for a node without an address.</summary>
@@ -196,27 +196,27 @@ internal sealed class HostNames
     {
         string[] hosts = [.. cluster.Nodes.Select(node => node.Addresses.ElementAtOrDefault(network) ?? "")];
         // A network has one address family: that of its first IP literal, or else that of this node's name.
-        var model = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
-        var family = AddressesOf(model).FirstOrDefault()?.AddressFamily;
+        var referenceHost = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
+        var family = AddressesOf(referenceHost).FirstOrDefault()?.AddressFamily;
         var candidates = Array.ConvertAll(
             hosts, host => Array.FindAll(AddressesOf(host), each => each.AddressFamily == family || !IsName(host)));
-        var all = new IPEndPoint?[hosts.Length];
-        foreach (var (index, chosen) in Choice.Among(candidates, self.Index).Index())
+        var endPoints = new IPEndPoint?[hosts.Length];
+        foreach (var (index, chosen) in Choice.Choose(candidates, self.Index).Index())
         {
             if (chosen is null) continue;
             var port = cluster.Nodes[index].Port is > 0 and var configured ? configured : NodeConfiguration.DefaultPort;
-            all[index] = new IPEndPoint(chosen, port);
+            endPoints[index] = new IPEndPoint(chosen, port);
         }
 
-        if (all[self.Index] is null) throw new ConfigurationFault(NotResolved(hosts[self.Index]));
-        return all;
+        if (endPoints[self.Index] is null) throw new ConfigurationFault(DescribeUnresolved(hosts[self.Index]));
+        return endPoints;
     }
 
     /// <summary>
     /// Starts a lookup, unless one is pending for that name. A lookup cannot be cancelled, so it has its own thread. An
     /// answer that comes too late is used by the next call.
     /// </summary>
-    private Task<IPAddress[]> Begin(string name)
+    private Task<IPAddress[]> StartLookup(string name)
     {
         lock (_lookups)
         {

@@ -9,11 +9,11 @@ namespace Ocf.Real;
 /// Sends the pings that components ask for. .NET uses a raw socket, or runs the program <c>ping</c> if the process may
 /// not open one.
 /// </summary>
-/// <param name="answer">Receives the index of the asking component and the reply, on any thread.</param>
-internal sealed class IcmpPinger(Action<int, Reply> answer) : IPinger
+/// <param name="postReply">Receives the index of the asking component and the reply, on any thread.</param>
+internal sealed class IcmpPinger(Action<int, Reply> postReply) : IPinger
 {
     public void Ask(int component, PingCall call) =>
-        _ = Task.Run(async () => answer(component, await PingAsync(call).ConfigureAwait(false)));
+        _ = Task.Run(async () => postReply(component, await PingAsync(call).ConfigureAwait(false)));
 
     private static async Task<Hosting.PingReply> PingAsync(PingCall call)
     {

@@ -20,10 +20,10 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     private const int MarkerBytes = 1;
 
     // By peer: the bundle being filled, with its length in bytes and its number of messages.
-    private readonly (byte[]? Bytes, int Length, int Count)[] _open = new (byte[]?, int, int)[NodeSet.Capacity];
+    private readonly (byte[]? Bytes, int Length, int Count)[] _pending = new (byte[]?, int, int)[NodeSet.Capacity];
 
     // By peer: the highest stream and sequence number of the link that was sent to it.
-    private readonly (ulong Stream, ulong Sequence)[] _sent = new (ulong, ulong)[NodeSet.Capacity];
+    private readonly (ulong Stream, ulong Sequence)[] _highestSent = new (ulong, ulong)[NodeSet.Capacity];
 
     public delegate void Sender(NodeId to, ReadOnlySpan<byte> bytes);
 
@@ -34,7 +34,7 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
 
     /// <summary>Reads the next message of a bundle, and advances past it. Returns false if it is truncated.</summary>
     /// <param name="rest">The unread part of the bundle, after the zero byte.</param>
-    public static bool TryTake(ref ReadOnlySpan<byte> rest, out ReadOnlySpan<byte> message)
+    public static bool TryReadMessage(ref ReadOnlySpan<byte> rest, out ReadOnlySpan<byte> message)
     {
         message = default;
         if (!BinaryPrimitives.TryReadUInt16LittleEndian(rest, out var length) || length > rest.Length - LengthBytes)
@@ -54,45 +54,45 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     /// </returns>
     public bool TryAdd(NodeId to, Message message, ReadOnlySpan<byte> bytes)
     {
-        var place = message is Data data ? (data.Stream, data.Sequence) : default;
-        var isNew = place.CompareTo(_sent[to.Index]) > 0;
-        if (isNew) _sent[to.Index] = place;
+        var position = message is Data data ? (data.Stream, data.Sequence) : default;
+        var isFirstTransmission = position.CompareTo(_highestSent[to.Index]) > 0;
+        if (isFirstTransmission) _highestSent[to.Index] = position;
         var fitsInBundle = MarkerBytes + LengthBytes + bytes.Length <= SecureChannel.MaxChunk;
-        var canBundle = (isNew || message is Acknowledge) && fitsInBundle;
+        var canBundle = (isFirstTransmission || message is Acknowledge) && fitsInBundle;
         if (!canBundle)
         {
-            Release(to);
+            Flush(to);
             return false;
         }
 
-        var isFull = _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxChunk;
-        if (isFull) Release(to);
+        var isFull = _pending[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxChunk;
+        if (isFull) Flush(to);
         Add(to, bytes);
         return true;
     }
 
-    public void ReleaseAll()
+    public void FlushAll()
     {
-        foreach (var peer in Peers) Release(peer);
+        foreach (var peer in Peers) Flush(peer);
     }
 
     private void Add(NodeId to, ReadOnlySpan<byte> message)
     {
-        ref var open = ref _open[to.Index];
-        var at = Math.Max(MarkerBytes, open.Length);
-        open.Bytes ??= new byte[SecureChannel.MaxChunk];
-        BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
-        message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
-        open.Length = at + LengthBytes + message.Length;
-        open.Count++;
+        ref var bundle = ref _pending[to.Index];
+        var offset = Math.Max(MarkerBytes, bundle.Length);
+        bundle.Bytes ??= new byte[SecureChannel.MaxChunk];
+        BinaryPrimitives.WriteUInt16LittleEndian(bundle.Bytes.AsSpan(offset), (ushort)message.Length);
+        message.CopyTo(bundle.Bytes.AsSpan(offset + LengthBytes));
+        bundle.Length = offset + LengthBytes + message.Length;
+        bundle.Count++;
         Peers += to;
     }
 
-    private void Release(NodeId to)
+    private void Flush(NodeId to)
     {
-        var (bytes, length, count) = _open[to.Index];
+        var (bytes, length, count) = _pending[to.Index];
         if (count == 0) return;
-        _open[to.Index] = (bytes, 0, 0);
+        _pending[to.Index] = (bytes, 0, 0);
         Peers -= to;
         // A single message is sent bare, without the marker and its length.
         var start = count == 1 ? MarkerBytes + LengthBytes : 0;

@@ -12,7 +12,7 @@ namespace Ocf.Real;
 internal sealed class NetworkPaths : IDisposable
 {
     private readonly NodeId _self;
-    private readonly Action<int> _refused;
+    private readonly Action<int> _onRefused;
     private Path[] _current = [];
     private Path[] _previous = [];
     private long _previousUntil;
@@ -20,15 +20,15 @@ internal sealed class NetworkPaths : IDisposable
 
     // The number of address changes that are prepared but not yet applied or discarded. While there is one, the
     // previous sockets stay open, because that change may return to the previous addresses.
-    private int _prepared;
+    private int _preparedChanges;
 
-    /// <param name="refused">Called with the number of packets that the kernel has refused.</param>
+    /// <param name="onRefused">Called with the number of packets that the kernel has refused.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> refused)
+    public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> onRefused)
     {
         _self = self;
-        _refused = refused;
-        Move(Bind(endPoints), until: 0);
+        _onRefused = onRefused;
+        SwitchTo(Bind(endPoints), until: 0);
     }
 
     /// <summary>All open sockets without duplicates, including those at the previous addresses.</summary>
@@ -45,9 +45,9 @@ internal sealed class NetworkPaths : IDisposable
     /// <returns>The number of paths on which the packets were queued.</returns>
     public int Add(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
-        var taken = AddToPaths(_current, to, network, frames);
-        taken += AddToPaths(_previous, to, network, frames);
-        return _nodes.Contains(to) ? taken : taken + AddForOutsider(to, frames);
+        var pathCount = AddToPaths(_current, to, network, frames);
+        pathCount += AddToPaths(_previous, to, network, frames);
+        return _nodes.Contains(to) ? pathCount : pathCount + AddForOutsider(to, frames);
     }
 
     /// <summary>
@@ -68,8 +68,8 @@ internal sealed class NetworkPaths : IDisposable
     /// <param name="now">The current time in milliseconds, the unit of all times in this class.</param>
     public void ForgetPrevious(long now)
     {
-        if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _prepared) == 0)
-            Keep(_current, previous: []);
+        if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _preparedChanges) == 0)
+            SetPaths(_current, previous: []);
     }
 
     /// <summary>Prepares an address change by binding this node's new addresses. Null if nothing changes.</summary>
@@ -78,7 +78,7 @@ internal sealed class NetworkPaths : IDisposable
     {
         var isUnchanged = next.Nodes == _nodes
             && next.Networks.Count == _current.Length
-            && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To));
+            && next.Networks.SelectMany(Serialize).SequenceEqual(_current.SelectMany(path => path.To));
         return isUnchanged ? null : Bind(next);
     }
 
@@ -87,16 +87,17 @@ internal sealed class NetworkPaths : IDisposable
     /// Until this time the node also listens and sends at the previous addresses, because each node switches at a
     /// different moment.
     /// </param>
-    public void Move(NodeAddresses next, long until)
+    public void SwitchTo(NodeAddresses next, long until)
     {
         NodeSocket[] sockets = [.. next.Bound, .. Sockets];
-        var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
-        Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
+        var ownSockets =
+            next.EndPoints.Of(_self).Select(endPoint => sockets.First(socket => socket.LocalEndPoint.Equals(endPoint)));
+        Path[] paths = [.. ownSockets.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialize(to)))];
         _previousUntil = until;
         _nodes = next.EndPoints.Nodes;
         next.Release();
         Path[] replaced = [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))];
-        Keep(paths, replaced);
+        SetPaths(paths, replaced);
     }
 
     /// <summary>
@@ -106,7 +107,7 @@ internal sealed class NetworkPaths : IDisposable
     /// <returns>
     /// The node, once every network has reported its port closed since it was last heard from; otherwise null.
     /// </returns>
-    public NodeId? NoteClosed(SocketAddress address)
+    public NodeId? RecordClosedPort(SocketAddress address)
     {
         foreach (var path in _current)
         {
@@ -123,40 +124,40 @@ internal sealed class NetworkPaths : IDisposable
         return null;
     }
 
-    public void NoteHeard(NodeId node)
+    public void ClearClosed(NodeId node)
     {
         foreach (var path in _current) path.Closed -= node;
     }
 
-    public void Dispose() => Keep(current: [], previous: []);
+    public void Dispose() => SetPaths(current: [], previous: []);
 
-    private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
+    private static SocketAddress?[] Serialize(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
 
     private static int AddToPaths(Path[] paths, NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
-        var taken = 0;
+        var pathCount = 0;
         for (var i = 0; i < paths.Length; i++)
         {
             var isSelected = network is null || network == i;
-            if (isSelected && paths[i].TryAdd(to, frames)) taken++;
+            if (isSelected && paths[i].TryAdd(to, frames)) pathCount++;
         }
 
-        return taken;
+        return pathCount;
     }
 
     private int AddForOutsider(NodeId to, ReadOnlySpan<byte> frames)
     {
-        var taken = 0;
+        var pathCount = 0;
         foreach (var (node, network, address) in Outsiders)
         {
             if (node != to || _current.ElementAtOrDefault(network)?.From is not { } socket) continue;
-            if (socket.Own.AddressFamily != address.Family) continue;
+            if (socket.LocalEndPoint.AddressFamily != address.Family) continue;
             socket.Sender.Add(address, frames);
-            taken++;
+            pathCount++;
         }
 
-        return taken;
+        return pathCount;
     }
 
     private NodeAddresses Bind(EndPoints next)
@@ -165,12 +166,12 @@ internal sealed class NetworkPaths : IDisposable
         var bound = new List<NodeSocket>();
         // An interface that is down may have no address. The node must go on with its other networks then.
         var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
-        Interlocked.Increment(ref _prepared);
-        var addresses = new NodeAddresses(next, bound, () => Interlocked.Decrement(ref _prepared));
+        Interlocked.Increment(ref _preparedChanges);
+        var addresses = new NodeAddresses(next, bound, () => Interlocked.Decrement(ref _preparedChanges));
         try
         {
-            foreach (var each in own.Except(Sockets.Select(socket => socket.Own)))
-                bound.Add(new NodeSocket(each, _refused, mayBeAbsent));
+            foreach (var each in own.Except(Sockets.Select(socket => socket.LocalEndPoint)))
+                bound.Add(new NodeSocket(each, _onRefused, mayBeAbsent));
             return addresses;
         }
         catch (ConfigurationFault)
@@ -181,7 +182,7 @@ internal sealed class NetworkPaths : IDisposable
     }
 
     /// <summary>Replaces the paths, and closes the sockets that no path uses any more.</summary>
-    private void Keep(Path[] current, Path[] previous)
+    private void SetPaths(Path[] current, Path[] previous)
     {
         NodeSocket[] used = [.. current.Concat(previous).Select(path => path.From).Distinct()];
         foreach (var socket in Sockets.Except(used)) socket.Dispose();

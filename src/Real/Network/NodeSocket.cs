@@ -13,36 +13,37 @@ internal sealed class NodeSocket : IDisposable
     private const int LevelIP = 0; // IPPROTO_IP
     private const int FreeBind = 15; // IP_FREEBIND: permits binding to an address that the machine lacks.
 
-    /// <param name="refused">Called with the number of packets that the kernel has refused.</param>
+    /// <param name="onRefused">Called with the number of packets that the kernel has refused.</param>
     /// <param name="mayBeAbsent">The machine need not have the address yet.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NodeSocket(IPEndPoint own, Action<int> refused, bool mayBeAbsent)
+    public NodeSocket(IPEndPoint localEndPoint, Action<int> onRefused, bool mayBeAbsent)
     {
-        Own = own;
+        LocalEndPoint = localEndPoint;
         try
         {
-            Socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
-            if (own.AddressFamily == AddressFamily.InterNetworkV6) Socket.DualMode = false;
+            Socket = new Socket(localEndPoint.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+            if (localEndPoint.AddressFamily == AddressFamily.InterNetworkV6) Socket.DualMode = false;
             if (mayBeAbsent) Socket.SetRawSocketOption(LevelIP, FreeBind, BitConverter.GetBytes(1));
             SocketBuffers.Enlarge(Socket);
-            Socket.Bind(own);
+            Socket.Bind(localEndPoint);
             ClosedPorts.Enable(Socket);
         }
         catch (SocketException fault)
         {
             Socket?.Dispose();
-            throw new ConfigurationFault($"cannot listen on {own}: {fault.Message}; is it this node's own address?");
+            throw new ConfigurationFault(
+                $"cannot listen on {localEndPoint}: {fault.Message}; is it this node's own address?");
         }
 
-        Received = new DatagramBatch(Socket, BatchSize, BatchSize * MaxDatagram);
-        Sender = new PacketSender(Socket, refused);
+        ReceiveBatch = new DatagramBatch(Socket, BatchSize, BatchSize * MaxDatagram);
+        Sender = new PacketSender(Socket, onRefused);
     }
 
-    public IPEndPoint Own { get; }
+    public IPEndPoint LocalEndPoint { get; }
 
     public Socket Socket { get; }
 
-    public DatagramBatch Received { get; }
+    public DatagramBatch ReceiveBatch { get; }
 
     public PacketSender Sender { get; }
 

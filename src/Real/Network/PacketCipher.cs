@@ -27,7 +27,7 @@ internal sealed partial class PacketCipher : IDisposable
 
     private static readonly bool HasOpenSsl = NativeLibrary.TryLoad(OpenSsl, out _);
 
-    private readonly AesGcm? _portable;
+    private readonly AesGcm? _aesGcm;
     private nint _context;
 
     /// <param name="isPortable">Forces the use of the runtime's class, even if OpenSSL 3 is available.</param>
@@ -36,13 +36,13 @@ internal sealed partial class PacketCipher : IDisposable
         Invariant.That(key.Length == KeyLength);
         if (isPortable || !HasOpenSsl)
         {
-            _portable = new AesGcm(key, TagLength);
+            _aesGcm = new AesGcm(key, TagLength);
             return;
         }
 
         _context = NewContext();
         Invariant.That(_context != 0);
-        var result = Begin(_context, Aes256Gcm(), engine: 0, key, nonce: null, encrypts: 1);
+        var result = CipherInit(_context, Aes256Gcm(), engine: 0, key, nonce: null, encrypts: 1);
         Invariant.That(result == Success);
     }
 
@@ -55,18 +55,18 @@ internal sealed partial class PacketCipher : IDisposable
         ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes,
         ReadOnlySpan<byte> digest = default)
     {
-        var nonce = NonceOf(counter, digest, stackalloc byte[NonceLength]);
+        var nonce = BuildNonce(counter, digest, stackalloc byte[NonceLength]);
         var cipher = sealedBytes[..plain.Length];
         var tag = sealedBytes.Slice(plain.Length, TagLength);
-        if (_portable is not null)
+        if (_aesGcm is not null)
         {
-            _portable.Encrypt(nonce, plain, cipher, tag, header);
+            _aesGcm.Encrypt(nonce, plain, cipher, tag, header);
             return;
         }
 
-        Run(nonce, header, plain, cipher, encrypts: 1);
-        Invariant.That(End(_context, tag, out _) == Success);
-        Invariant.That(Control(_context, GetTag, TagLength, tag) == Success);
+        Transform(nonce, header, plain, cipher, encrypts: 1);
+        Invariant.That(CipherFinal(_context, tag, out _) == Success);
+        Invariant.That(CipherControl(_context, GetTag, TagLength, tag) == Success);
     }
 
     /// <summary>Verifies and decrypts a packet.</summary>
@@ -75,16 +75,16 @@ internal sealed partial class PacketCipher : IDisposable
         ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> sealedBytes, Span<byte> plain,
         ReadOnlySpan<byte> digest = default)
     {
-        var nonce = NonceOf(counter, digest, stackalloc byte[NonceLength]);
+        var nonce = BuildNonce(counter, digest, stackalloc byte[NonceLength]);
         Span<byte> tag = stackalloc byte[TagLength];
         sealedBytes[^TagLength..].CopyTo(tag);
         var cipher = sealedBytes[..^TagLength];
         plain = plain[..cipher.Length];
-        if (_portable is null)
+        if (_aesGcm is null)
         {
-            Run(nonce, header, cipher, plain, encrypts: 0);
-            var isAuthentic = Control(_context, SetTag, TagLength, tag) == Success
-                && End(_context, tag, out _) == Success;
+            Transform(nonce, header, cipher, plain, encrypts: 0);
+            var isAuthentic = CipherControl(_context, SetTag, TagLength, tag) == Success
+                && CipherFinal(_context, tag, out _) == Success;
             if (isAuthentic) return true;
             plain.Clear();
             return false;
@@ -92,7 +92,7 @@ internal sealed partial class PacketCipher : IDisposable
 
         try
         {
-            _portable.Decrypt(nonce, cipher, tag, plain, header);
+            _aesGcm.Decrypt(nonce, cipher, tag, plain, header);
             return true;
         }
         catch (AuthenticationTagMismatchException)
@@ -103,13 +103,13 @@ internal sealed partial class PacketCipher : IDisposable
 
     public void Dispose()
     {
-        _portable?.Dispose();
+        _aesGcm?.Dispose();
         if (_context != 0) FreeContext(_context);
         _context = 0;
     }
 
     /// <summary>Fills the nonce: 4 bytes of the digest, 6 of the counter, and the last 2 of the digest.</summary>
-    private static Span<byte> NonceOf(ulong counter, ReadOnlySpan<byte> digest, Span<byte> nonce)
+    private static Span<byte> BuildNonce(ulong counter, ReadOnlySpan<byte> digest, Span<byte> nonce)
     {
         nonce.Clear();
         BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
@@ -119,14 +119,14 @@ internal sealed partial class PacketCipher : IDisposable
         return nonce;
     }
 
-    private void Run(
+    private void Transform(
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> header, ReadOnlySpan<byte> from, Span<byte> to, int encrypts)
     {
         ObjectDisposedException.ThrowIf(_context == 0, this);
-        Invariant.That(Begin(_context, cipher: 0, engine: 0, key: null, nonce, encrypts) == Success);
+        Invariant.That(CipherInit(_context, cipher: 0, engine: 0, key: null, nonce, encrypts) == Success);
         // Input without an output buffer is authenticated, but not encrypted.
-        Invariant.That(Update(_context, to: null, out _, header, header.Length) == Success);
-        var result = Update(_context, to, out var written, from, from.Length);
+        Invariant.That(CipherUpdate(_context, to: null, out _, header, header.Length) == Success);
+        var result = CipherUpdate(_context, to, out var written, from, from.Length);
         Invariant.That(result == Success && written == to.Length);
     }
 
@@ -140,15 +140,16 @@ internal sealed partial class PacketCipher : IDisposable
     private static partial nint Aes256Gcm();
 
     [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherInit_ex")]
-    private static partial int Begin(
+    private static partial int CipherInit(
         nint context, nint cipher, nint engine, ReadOnlySpan<byte> key, ReadOnlySpan<byte> nonce, int encrypts);
 
     [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherUpdate")]
-    private static partial int Update(nint context, Span<byte> to, out int done, ReadOnlySpan<byte> from, int count);
+    private static partial int CipherUpdate(
+        nint context, Span<byte> to, out int done, ReadOnlySpan<byte> from, int count);
 
     [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherFinal_ex")]
-    private static partial int End(nint context, Span<byte> unused, out int written);
+    private static partial int CipherFinal(nint context, Span<byte> unused, out int written);
 
     [LibraryImport(OpenSsl, EntryPoint = "EVP_CIPHER_CTX_ctrl")]
-    private static partial int Control(nint context, int what, int length, Span<byte> tag);
+    private static partial int CipherControl(nint context, int what, int length, Span<byte> tag);
 }

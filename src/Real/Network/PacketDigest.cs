@@ -14,9 +14,9 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed class PacketDigest : IDisposable
 {
-    private readonly PacketCipher _hash = new(RandomNumberGenerator.GetBytes(32));
+    private readonly PacketCipher _gmac = new(RandomNumberGenerator.GetBytes(32));
     private readonly ICryptoTransform _blockCipher;
-    private readonly byte[] _hashed = new byte[PacketCipher.TagLength];
+    private readonly byte[] _gmacTag = new byte[PacketCipher.TagLength];
     private readonly byte[] _digest = new byte[PacketCipher.TagLength];
 
     public PacketDigest()
@@ -28,20 +28,20 @@ internal sealed class PacketDigest : IDisposable
     }
 
     /// <summary>Computes the digest of a packet. The result is valid until the next call.</summary>
-    public ReadOnlySpan<byte> Of(ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain)
+    public ReadOnlySpan<byte> Compute(ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain)
     {
         Span<byte> packet = stackalloc byte[header.Length + plain.Length];
         header.CopyTo(packet);
         plain.CopyTo(packet[header.Length..]);
         // GMAC is GCM without plaintext: the whole packet is authenticated data, and the tag is the hash.
-        _hash.Seal(counter: 0, header: packet, plain: [], _hashed);
-        _blockCipher.TransformBlock(_hashed, 0, _hashed.Length, _digest, 0);
+        _gmac.Seal(counter: 0, header: packet, plain: [], _gmacTag);
+        _blockCipher.TransformBlock(_gmacTag, 0, _gmacTag.Length, _digest, 0);
         return _digest.AsSpan(0, PacketCipher.DigestLength);
     }
 
     public void Dispose()
     {
-        _hash.Dispose();
+        _gmac.Dispose();
         _blockCipher.Dispose();
     }
 }

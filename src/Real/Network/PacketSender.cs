@@ -4,14 +4,14 @@ using System.Net.Sockets;
 namespace Ocf.Real;
 
 /// <summary>Gathers packets for any peers, so that one system call sends them all.</summary>
-/// <param name="refused">Called with the number of packets that the kernel has refused.</param>
-internal sealed class PacketSender(Socket socket, Action<int> refused)
+/// <param name="onRefused">Called with the number of packets that the kernel has refused.</param>
+internal sealed class PacketSender(Socket socket, Action<int> onRefused)
 {
     private const int MaxDatagrams = 64;
     private const int MaxBytes = 256 << 10;
 
     private readonly DatagramBatch _batch = new(socket, MaxDatagrams, MaxBytes);
-    private bool _hasTrains = PacketTrain.TryEnable(socket, FrameHeader.MaxFrame);
+    private bool _canSegment = PacketTrain.TryEnable(socket, FrameHeader.MaxFrame);
 
     /// <summary>Queues packets for one address, and flushes first if the batch is full.</summary>
     /// <param name="frames">
@@ -21,7 +21,7 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
     {
         while (!frames.IsEmpty)
         {
-            var packetsPerDatagram = _hasTrains ? PacketTrain.MaxPackets : 1;
+            var packetsPerDatagram = _canSegment ? PacketTrain.MaxPackets : 1;
             var length = Math.Min(frames.Length, packetsPerDatagram * FrameHeader.MaxFrame);
             if (_batch.TryAdd(to, frames[..length])) frames = frames[length..];
             else Flush();
@@ -37,9 +37,9 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
             // A negative result is an error number. ECONNREFUSED is about an earlier packet, perhaps to another node,
             // so retry once, as after an interruption.
             if (-sent is ClosedPorts.ConnectionRefused or Libc.Interrupted) sent = _batch.Send(first);
-            if (_hasTrains && PacketTrain.IsRefused(-sent))
+            if (_canSegment && PacketTrain.IsUnsupportedError(-sent))
             {
-                _hasTrains = false;
+                _canSegment = false;
                 PacketTrain.Disable(socket);
                 for (; first < _batch.Count; first++) SendOneByOne(first);
             }
@@ -47,7 +47,7 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
             {
                 // No route, a firewall or a full buffer: skip the datagram, which the protocols treat as packet loss.
                 var packetCount = (_batch.LengthOf(first) - 1) / FrameHeader.MaxFrame + 1;
-                refused(packetCount);
+                onRefused(packetCount);
                 first++;
             }
             else
@@ -59,11 +59,11 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
         _batch.Clear();
     }
 
-    private void SendOneByOne(int train)
+    private void SendOneByOne(int datagramIndex)
     {
-        var length = _batch.LengthOf(train);
-        for (var at = 0; at < length; at += FrameHeader.MaxFrame)
-            if (!_batch.TrySendPart(train, at, Math.Min(FrameHeader.MaxFrame, length - at)))
-                refused(1);
+        var length = _batch.LengthOf(datagramIndex);
+        for (var offset = 0; offset < length; offset += FrameHeader.MaxFrame)
+            if (!_batch.TrySendPart(datagramIndex, offset, Math.Min(FrameHeader.MaxFrame, length - offset)))
+                onRefused(1);
     }
 }

@@ -11,40 +11,40 @@ namespace Ocf.Real;
 internal sealed class Peer : IDisposable
 {
     /// <summary>How many session ids of the peer are remembered before this side changes its own id.</summary>
-    public const int MaxPaired = 16;
+    public const int MaxUsedPeerIds = 16;
 
-    private static readonly TimeSpan GreetingGap = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MinHandshakeInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly byte _self;
 
     // The peer's session ids with which this node's current id has formed a session.
-    private readonly List<UInt128> _paired = [];
+    private readonly List<UInt128> _usedPeerIds = [];
     private ClusterKey _key;
 
     // Stopwatch timestamps of the last greeting and the last answer; zero if the next one may be sent at once.
-    private long _greeted;
-    private long _answered;
+    private long _lastGreetingAt;
+    private long _lastAnswerAt;
 
     public Peer(ClusterKey key, NodeId self, NodeId node)
     {
         _key = key;
         _self = self.Index;
         Node = node;
-        Handshake = new Handshake(key, self.Index, node.Index, Own);
+        Handshake = new Handshake(key, self.Index, node.Index, OwnSessionId);
     }
 
     public NodeId Node { get; }
 
     /// <summary>The session id of this node towards this peer.</summary>
-    public byte[] Own { get; private set; } = NewId();
+    public byte[] OwnSessionId { get; private set; } = NewId();
 
     public Handshake Handshake { get; private set; }
 
     /// <summary>Null until the peer proved which incarnation it is in.</summary>
     public PeerSession? Session { get; private set; }
 
-    /// <summary>Whether the peer's answer had the flag <see cref="Handshake.OpensBundles"/>.</summary>
-    public bool OpensBundles { get; set; }
+    /// <summary>Whether the peer's answer had the flag <see cref="Handshake.SupportsBundles"/>.</summary>
+    public bool SupportsBundles { get; set; }
 
     /// <summary>The number of the next message, by which the peer matches its fragments.</summary>
     public uint NextMessage { get; set; }
@@ -53,13 +53,14 @@ internal sealed class Peer : IDisposable
     /// Returns whether a greeting may be sent now, and if so counts it as sent. This limits the traffic to a dead peer
     /// to one packet every 20 ms.
     /// </summary>
-    public bool MayGreet() => May(ref _greeted);
+    public bool TryStartGreeting() => TryPassRateLimit(ref _lastGreetingAt);
 
     /// <summary>Rate-limits answers in the same way, so that replayed greetings cannot cause a flood.</summary>
-    public bool MayAnswer() => May(ref _answered);
+    public bool TryStartAnswer() => TryPassRateLimit(ref _lastAnswerAt);
 
     /// <summary>Whether the current session is with this session id of the peer.</summary>
-    public bool Knows(ReadOnlySpan<byte> session) => Session is { } known && session.SequenceEqual(known.Theirs);
+    public bool IsCurrentSession(ReadOnlySpan<byte> session) =>
+        Session is { } currentSession && session.SequenceEqual(currentSession.PeerSessionId);
 
     /// <summary>
     /// Creates the session with a peer that has proved its id. A session's keys derive from the ids of both sides, so
@@ -67,42 +68,42 @@ internal sealed class Peer : IDisposable
     /// accept its packets again. This side therefore takes a new id when an earlier id of the peer returns. Doing so
     /// for every new id would make both sides change theirs forever.
     /// </summary>
-    /// <param name="known">The index of the key that the peer has proved to know.</param>
+    /// <param name="keyIndex">The index of the key that the peer has proved to know.</param>
     /// <param name="kind">The kind of data packet that the peer can decrypt.</param>
     /// <returns>True if this side has a new id, which the peer has yet to learn.</returns>
-    public bool Establish(ReadOnlySpan<byte> theirs, int known, FrameKind kind)
+    public bool Establish(ReadOnlySpan<byte> peerSessionId, int keyIndex, FrameKind kind)
     {
-        var id = BinaryPrimitives.ReadUInt128LittleEndian(theirs);
-        var isRenewed = _paired.Count == MaxPaired || _paired.Contains(id);
-        if (isRenewed)
+        var id = BinaryPrimitives.ReadUInt128LittleEndian(peerSessionId);
+        var needsNewId = _usedPeerIds.Count == MaxUsedPeerIds || _usedPeerIds.Contains(id);
+        if (needsNewId)
         {
-            Own = NewId();
-            Handshake = new Handshake(_key, _self, Node.Index, Own);
-            _greeted = 0;
-            _paired.Clear();
+            OwnSessionId = NewId();
+            Handshake = new Handshake(_key, _self, Node.Index, OwnSessionId);
+            _lastGreetingAt = 0;
+            _usedPeerIds.Clear();
         }
 
-        _paired.Add(id);
+        _usedPeerIds.Add(id);
         Session?.Dispose();
-        Session = new PeerSession(_key, known, _self, Node.Index, Own, theirs, kind);
-        return isRenewed;
+        Session = new PeerSession(_key, keyIndex, _self, Node.Index, OwnSessionId, peerSessionId, kind);
+        return needsNewId;
     }
 
     /// <summary>Switches to another cluster key, and keeps the session.</summary>
-    public void Replace(ClusterKey key)
+    public void ReplaceKey(ClusterKey key)
     {
         _key = key;
-        Handshake = new Handshake(key, _self, Node.Index, Own);
-        Session?.Replace(key);
+        Handshake = new Handshake(key, _self, Node.Index, OwnSessionId);
+        Session?.ReplaceKey(key);
     }
 
     public void Dispose() => Session?.Dispose();
 
     private static byte[] NewId() => RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
 
-    private static bool May(ref long last)
+    private static bool TryPassRateLimit(ref long last)
     {
-        if (last != 0 && Stopwatch.GetElapsedTime(last) < GreetingGap) return false;
+        if (last != 0 && Stopwatch.GetElapsedTime(last) < MinHandshakeInterval) return false;
         last = Stopwatch.GetTimestamp();
         return true;
     }

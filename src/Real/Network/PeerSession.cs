@@ -12,56 +12,59 @@ internal sealed class PeerSession : IDisposable
     public const int TagLength = PacketCipher.TagLength;
     private const int KeyLength = 32;
 
-    private readonly byte[] _own;
+    private readonly byte[] _ownSessionId;
 
     // The key derivation contexts of the two directions.
-    private readonly byte[] _outward;
-    private readonly byte[] _inward;
+    private readonly byte[] _sendContext;
+    private readonly byte[] _receiveContext;
     private readonly ReplayWindow _window = new();
     private readonly PacketDigest _digests = new();
 
     private ClusterKey _key;
     private ClusterKey _sendingKey;
-    private PacketCipher _sending;
+    private PacketCipher _sendCipher;
 
     // One cipher for each known cluster key, because the peer may send with another key than it used in the handshake.
-    private PacketCipher[] _receiving;
-    private FrameHeader _last;
+    private PacketCipher[] _receiveCiphers;
+    private FrameHeader _lastSentHeader;
 
     /// <param name="key">The cluster key, with the previous one if this node knows it.</param>
-    /// <param name="known">The index of the key that the peer certainly knows.</param>
+    /// <param name="keyIndex">The index of the key that the peer certainly knows.</param>
     /// <param name="kind">The kind of data packet that the peer can decrypt.</param>
     public PeerSession(
-        ClusterKey key, int known, byte self, byte peer, byte[] own, ReadOnlySpan<byte> theirs, FrameKind kind)
+        ClusterKey key, int keyIndex, byte self, byte peer, byte[] ownSessionId, ReadOnlySpan<byte> peerSessionId,
+        FrameKind kind)
     {
-        _own = own;
-        Theirs = theirs.ToArray();
-        _last = new FrameHeader(kind, self, peer, Counter: 0);
-        _outward = [self, peer, .. own, .. theirs];
-        _inward = [peer, self, .. theirs, .. own];
+        _ownSessionId = ownSessionId;
+        PeerSessionId = peerSessionId.ToArray();
+        _lastSentHeader = new FrameHeader(kind, self, peer, Counter: 0);
+        _sendContext = [self, peer, .. ownSessionId, .. peerSessionId];
+        _receiveContext = [peer, self, .. peerSessionId, .. ownSessionId];
         _key = key;
-        _sendingKey = key.Known[known];
-        HasShown = [.. key.Known.Select((_, index) => index == known)];
-        _sending = CipherOf(_sendingKey, _outward);
-        _receiving = [.. key.Known.Select(each => CipherOf(each, _inward))];
+        _sendingKey = key.AcceptedKeys[keyIndex];
+        HasProvedKey = [.. key.AcceptedKeys.Select((_, index) => index == keyIndex)];
+        _sendCipher = CreateCipher(_sendingKey, _sendContext);
+        _receiveCiphers = [.. key.AcceptedKeys.Select(each => CreateCipher(each, _receiveContext))];
     }
 
-    public byte[] Theirs { get; }
+    public byte[] PeerSessionId { get; }
 
     /// <summary>By key: whether this incarnation of the peer has proved that it has the key.</summary>
-    public bool[] HasShown { get; private set; }
+    public bool[] HasProvedKey { get; private set; }
 
     public Reassembly Reassembly { get; } = new(SecureChannel.MaxChunk);
 
     /// <summary>Writes the next packet. Its counter is part of its nonce.</summary>
     public void Seal(Span<byte> frame, ReadOnlySpan<byte> plain)
     {
-        Invariant.That(_last.Counter < PacketCipher.MaxCounter);
-        _last = _last with { Counter = _last.Counter + 1 };
-        _last.Write(frame, _key.Id, _own, Theirs);
+        Invariant.That(_lastSentHeader.Counter < PacketCipher.MaxCounter);
+        _lastSentHeader = _lastSentHeader with { Counter = _lastSentHeader.Counter + 1 };
+        _lastSentHeader.Write(frame, _key.Id, _ownSessionId, PeerSessionId);
         var header = frame[..FrameHeader.Length];
-        if (_last.Kind == FrameKind.DigestData) _digests.Of(header, plain).CopyTo(header[FrameHeader.DigestAt..]);
-        _sending.Seal(_last.Counter, header, plain, frame[FrameHeader.Length..], _last.Digest(header));
+        if (_lastSentHeader.Kind == FrameKind.DigestData)
+            _digests.Compute(header, plain).CopyTo(header[FrameHeader.DigestAt..]);
+        _sendCipher.Seal(
+            _lastSentHeader.Counter, header, plain, frame[FrameHeader.Length..], _lastSentHeader.Digest(header));
     }
 
     /// <summary>Decrypts a packet into <paramref name="plain"/>.</summary>
@@ -72,8 +75,8 @@ internal sealed class PeerSession : IDisposable
         var digest = header.Digest(frame);
         // With several networks every packet comes more than once.
         if (_window.HasSeen(counter)) return FrameFault.Replayed;
-        foreach (var key in _receiving)
-            if (key.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain, digest))
+        foreach (var cipher in _receiveCiphers)
+            if (cipher.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain, digest))
                 return _window.TryAccept(counter) ? FrameFault.None : FrameFault.Replayed;
         return FrameFault.Forged;
     }
@@ -85,36 +88,36 @@ internal sealed class PeerSession : IDisposable
     public void SendWith(ClusterKey key)
     {
         if (ReferenceEquals(key, _sendingKey)) return;
-        _sending.Dispose();
+        _sendCipher.Dispose();
         _sendingKey = key;
-        _sending = CipherOf(key, _outward);
+        _sendCipher = CreateCipher(key, _sendContext);
     }
 
     /// <summary>
     /// Replaces the accepted keys. If the key for sending is not among them, the oldest of them is used instead.
     /// </summary>
-    public void Replace(ClusterKey key)
+    public void ReplaceKey(ClusterKey key)
     {
-        HasShown = [.. key.Known.Select(WasProved)];
-        if (key.IndexOf(_sendingKey) < 0) SendWith(key.Known[^1]);
-        foreach (var cipher in _receiving) cipher.Dispose();
+        HasProvedKey = [.. key.AcceptedKeys.Select(WasProved)];
+        if (key.IndexOf(_sendingKey) < 0) SendWith(key.AcceptedKeys[^1]);
+        foreach (var cipher in _receiveCiphers) cipher.Dispose();
         _key = key;
-        _receiving = [.. key.Known.Select(each => CipherOf(each, _inward))];
+        _receiveCiphers = [.. key.AcceptedKeys.Select(each => CreateCipher(each, _receiveContext))];
     }
 
     public void Dispose()
     {
         _digests.Dispose();
-        _sending.Dispose();
-        foreach (var key in _receiving) key.Dispose();
+        _sendCipher.Dispose();
+        foreach (var cipher in _receiveCiphers) cipher.Dispose();
     }
 
     private bool WasProved(ClusterKey candidate)
     {
         var index = _key.IndexOf(candidate);
-        return index >= 0 && HasShown[index];
+        return index >= 0 && HasProvedKey[index];
     }
 
-    private static PacketCipher CipherOf(ClusterKey key, byte[] direction) =>
+    private static PacketCipher CreateCipher(ClusterKey key, byte[] direction) =>
         new(key.Derive("data", direction, KeyLength));
 }

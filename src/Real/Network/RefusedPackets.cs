@@ -14,7 +14,7 @@ internal sealed record PacketRefusal(FrameFault Fault, NodeId? Sender, long Coun
 /// </summary>
 internal sealed class RefusedPackets
 {
-    private static readonly TimeSpan Gap = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(1);
 
     private readonly object _gate = new();
 
@@ -31,8 +31,8 @@ internal sealed class RefusedPackets
         {
             lock (_gate)
             {
-                var recent = _entries.Where(each => !IsOver(each.Value.Last));
-                return [.. recent.Select(each => Refusal(each.Key, each.Value))];
+                var recent = _entries.Where(each => !HasIntervalPassed(each.Value.LastSeen));
+                return [.. recent.Select(each => ToRefusal(each.Key, each.Value))];
             }
         }
     }
@@ -53,10 +53,10 @@ internal sealed class RefusedPackets
             }
 
             entry.Count++;
-            entry.Last = Stopwatch.GetTimestamp();
-            if (entry.LastReported != 0 && !IsOver(entry.LastReported)) return;
-            entry.LastReported = entry.Last;
-            refusal = Refusal(key, entry);
+            entry.LastSeen = Stopwatch.GetTimestamp();
+            if (entry.LastReported != 0 && !HasIntervalPassed(entry.LastReported)) return;
+            entry.LastReported = entry.LastSeen;
+            refusal = ToRefusal(key, entry);
         }
 
         Reported?.Invoke(refusal);
@@ -73,9 +73,9 @@ internal sealed class RefusedPackets
                 _entries.Remove(key);
     }
 
-    private static bool IsOver(long since) => Stopwatch.GetElapsedTime(since) > Gap;
+    private static bool HasIntervalPassed(long since) => Stopwatch.GetElapsedTime(since) > ReportInterval;
 
-    private static PacketRefusal Refusal((FrameFault Fault, int Sender) key, Entry entry) =>
+    private static PacketRefusal ToRefusal((FrameFault Fault, int Sender) key, Entry entry) =>
         new(key.Fault, key.Sender < 0 ? null : new NodeId((byte)key.Sender), entry.Count);
 
     private sealed class Entry
@@ -83,7 +83,7 @@ internal sealed class RefusedPackets
         public long Count;
 
         // Stopwatch timestamps; zero for never.
-        public long Last;
+        public long LastSeen;
         public long LastReported;
     }
 }

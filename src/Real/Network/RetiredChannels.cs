@@ -8,10 +8,11 @@ namespace Ocf.Real;
 /// members' channel, so a retired key permits only the <see cref="RetiredKeyTraffic"/> of its own node. Not
 /// thread-safe.
 /// </summary>
-/// <param name="members">
+/// <param name="memberChannel">
 /// The members' channel. It carries a removed node's packets for as long as it still has that node's key.
 /// </param>
-internal sealed class RetiredChannels(NodeId self, SecureChannel members, SecureChannel.Transmit transmit) : IDisposable
+internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, SecureChannel.Transmit transmit)
+    : IDisposable
 {
     private readonly Dictionary<NodeId, SecureChannel> _channels = [];
 
@@ -20,7 +21,7 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel members, Secure
     {
         foreach (var (node, channel) in _channels.ToArray())
         {
-            if (keys.TryGetValue(node, out var key) && channel.Knows(key)) continue;
+            if (keys.TryGetValue(node, out var key) && channel.SharesKeyWith(key)) continue;
             _channels.Remove(node);
             channel.Dispose();
         }
@@ -37,7 +38,7 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel members, Secure
     public SecureChannel? Find(ReadOnlySpan<byte> frame, NodeSet configured)
     {
         foreach (var (node, channel) in _channels)
-            if (!configured.Contains(node) && channel.Recognises(frame) && !members.Knows(channel.Key))
+            if (!configured.Contains(node) && channel.Recognises(frame) && !memberChannel.SharesKeyWith(channel.Key))
                 return channel;
         return null;
     }

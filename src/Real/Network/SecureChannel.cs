@@ -24,10 +24,10 @@ internal sealed class SecureChannel : IDisposable
     private readonly Peer?[] _peers = new Peer?[NodeSet.Capacity];
 
     // Every peer created so far, including removed ones, so that their sessions continue if they are added again.
-    private readonly Peer?[] _made = new Peer?[NodeSet.Capacity];
-    private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxChunks];
-    private readonly byte[] _chunk = new byte[FrameHeader.MaxFrame];
-    private readonly byte[] _opened = new byte[FrameHeader.MaxFrame];
+    private readonly Peer?[] _allPeers = new Peer?[NodeSet.Capacity];
+    private readonly byte[] _sendBuffer = new byte[FrameHeader.MaxFrame * Reassembly.MaxChunks];
+    private readonly byte[] _chunkBuffer = new byte[FrameHeader.MaxFrame];
+    private readonly byte[] _decrypted = new byte[FrameHeader.MaxFrame];
     private ClusterKey _key;
 
     public SecureChannel(NodeId self, NodeSet nodes, ClusterKey key, Transmit transmit)
@@ -35,7 +35,7 @@ internal sealed class SecureChannel : IDisposable
         _self = self;
         _key = key;
         _transmit = transmit;
-        TalkTo(nodes);
+        SetPeers(nodes);
     }
 
     /// <summary>Sends consecutive packets. Each except the last has <see cref="FrameHeader.MaxFrame"/> bytes.</summary>
@@ -51,7 +51,7 @@ internal sealed class SecureChannel : IDisposable
     /// <summary>
     /// Returns the sender of a greeting if it holds the cluster key but is not a peer, and otherwise null.
     /// </summary>
-    public NodeId? FindStranger(ReadOnlySpan<byte> frame)
+    public NodeId? FindUnknownSender(ReadOnlySpan<byte> frame)
     {
         if (FrameHeader.Read(frame, _key.Id, out var header) != FrameFault.None || header.Kind != FrameKind.Hello)
             return null;
@@ -71,7 +71,7 @@ internal sealed class SecureChannel : IDisposable
         if (header.Sender >= _peers.Length || _peers[header.Sender] is not { } peer) return false;
         return header.Kind is FrameKind.Hello or FrameKind.Answer
             ? peer.Handshake.FindKey(frame) >= 0
-            : header.IsBoundTo(frame, peer.Own);
+            : header.IsBoundTo(frame, peer.OwnSessionId);
     }
 
     public bool HasSession(NodeId node) => _peers[node.Index]?.Session is not null;
@@ -95,7 +95,7 @@ internal sealed class SecureChannel : IDisposable
         var lacking = NodeSet.Empty;
         foreach (var peer in _peers)
         {
-            if (peer is null || peer.Session?.HasShown[keyIndex] == true) continue;
+            if (peer is null || peer.Session?.HasProvedKey[keyIndex] == true) continue;
             lacking += peer.Node;
             Greet(peer);
         }
@@ -110,26 +110,26 @@ internal sealed class SecureChannel : IDisposable
     /// <returns>False if none of the current keys will remain.</returns>
     public bool PrepareFor(ClusterKey next)
     {
-        var staying = next.Known[^1];
-        if (_key.IndexOf(staying) < 0) return false;
-        foreach (var peer in _peers) peer?.Session?.SendWith(staying);
+        var remainingKey = next.AcceptedKeys[^1];
+        if (_key.IndexOf(remainingKey) < 0) return false;
+        foreach (var peer in _peers) peer?.Session?.SendWith(remainingKey);
         return true;
     }
 
     /// <summary>Returns whether this channel shares at least one key with the given set.</summary>
-    public bool Knows(ClusterKey key) => Array.Exists(key.Known, each => _key.IndexOf(each) >= 0);
+    public bool SharesKeyWith(ClusterKey key) => Array.Exists(key.AcceptedKeys, each => _key.IndexOf(each) >= 0);
 
-    public bool OpensBundles(NodeId node) => _peers[node.Index] is { OpensBundles: true };
+    public bool SupportsBundles(NodeId node) => _peers[node.Index] is { SupportsBundles: true };
 
     /// <summary>Switches to other keys, and keeps the existing sessions.</summary>
-    public void Replace(ClusterKey key)
+    public void ReplaceKey(ClusterKey key)
     {
         _key = key;
-        foreach (var peer in _made) peer?.Replace(key);
+        foreach (var peer in _allPeers) peer?.ReplaceKey(key);
     }
 
     /// <summary>From now on only these nodes are peers.</summary>
-    public void TalkTo(NodeSet nodes)
+    public void SetPeers(NodeSet nodes)
     {
         Array.Clear(_peers);
         foreach (var node in nodes - _self) _peers[node.Index] = GetOrCreatePeer(node);
@@ -157,7 +157,7 @@ internal sealed class SecureChannel : IDisposable
     public ReadOnlyMemory<byte>? Accept(ReadOnlySpan<byte> frame, out NodeId sender)
     {
         Counters.Received++;
-        var fault = Open(frame, out var claimed, out var message);
+        var fault = HandlePacket(frame, out var claimed, out var message);
         sender = claimed ?? default;
         if (fault == FrameFault.None) return message;
         Refuse(fault, claimed);
@@ -174,12 +174,12 @@ internal sealed class SecureChannel : IDisposable
 
     public void Dispose()
     {
-        foreach (var peer in _made) peer?.Dispose();
+        foreach (var peer in _allPeers) peer?.Dispose();
     }
 
-    private Peer GetOrCreatePeer(NodeId node) => _made[node.Index] ??= new Peer(_key, _self, node);
+    private Peer GetOrCreatePeer(NodeId node) => _allPeers[node.Index] ??= new Peer(_key, _self, node);
 
-    private FrameFault Open(ReadOnlySpan<byte> frame, out NodeId? sender, out ReadOnlyMemory<byte>? message)
+    private FrameFault HandlePacket(ReadOnlySpan<byte> frame, out NodeId? sender, out ReadOnlyMemory<byte>? message)
     {
         sender = null;
         message = null;
@@ -190,14 +190,14 @@ internal sealed class SecureChannel : IDisposable
         if (_peers[header.Sender] is not { } peer) return FrameFault.UnknownNode;
         sender = peer.Node;
         return header.Kind is FrameKind.Data or FrameKind.DigestData
-            ? OpenData(peer, header, frame, out message)
-            : OpenGreeting(peer, header, frame);
+            ? HandleData(peer, header, frame, out message)
+            : HandleHandshake(peer, header, frame);
     }
 
-    private FrameFault OpenGreeting(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame)
+    private FrameFault HandleHandshake(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame)
     {
-        var known = peer.Handshake.FindKey(frame);
-        if (known < 0)
+        var keyIndex = peer.Handshake.FindKey(frame);
+        if (keyIndex < 0)
         {
             // A peer that restarted with a different key receives only data meant for its previous incarnation. Greet
             // it, so that it can detect the key mismatch.
@@ -205,46 +205,47 @@ internal sealed class SecureChannel : IDisposable
             return FrameFault.Forged;
         }
 
-        if (peer.Session is { } session && peer.Knows(FrameHeader.Session(frame)))
+        if (peer.Session is { } session && peer.IsCurrentSession(FrameHeader.Session(frame)))
         {
-            session.HasShown[known] = true;
-            session.SendWith(_key.Known[known]);
+            session.HasProvedKey[keyIndex] = true;
+            session.SendWith(_key.AcceptedKeys[keyIndex]);
         }
 
-        if (header.Kind == FrameKind.Answer) return HandleAnswer(peer, header, frame, known);
+        if (header.Kind == FrameKind.Answer) return HandleAnswer(peer, header, frame, keyIndex);
 
-        if (peer.MayAnswer())
+        if (peer.TryStartAnswer())
         {
             Span<byte> answer = stackalloc byte[Handshake.FrameLength];
-            peer.Handshake.WriteAnswer(answer, FrameHeader.Bound(frame), known);
+            peer.Handshake.WriteAnswer(answer, FrameHeader.Bound(frame), keyIndex);
             _transmit(peer.Node, network: null, answer);
         }
 
-        if (!peer.Knows(FrameHeader.Session(frame))) Greet(peer);
+        if (!peer.IsCurrentSession(FrameHeader.Session(frame))) Greet(peer);
         return FrameFault.None;
     }
 
     /// <summary>Establishes a session if the answer matches our challenge and is from a new incarnation.</summary>
-    private FrameFault HandleAnswer(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame, int known)
+    private FrameFault HandleAnswer(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame, int keyIndex)
     {
-        if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;
-        if (peer.Knows(FrameHeader.Session(frame))) return FrameFault.None;
+        if (!peer.Handshake.TryAcceptAnswer(frame)) return FrameFault.Replayed;
+        if (peer.IsCurrentSession(FrameHeader.Session(frame))) return FrameFault.None;
         Counters.Sessions++;
 
         // In a handshake packet, the counter holds the flags of the features that the peer supports.
-        var kind = (header.Counter & Handshake.OpensDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
-        peer.OpensBundles = (header.Counter & Handshake.OpensBundles) != 0;
-        var hasNewOwnId = peer.Establish(FrameHeader.Session(frame), known, kind);
+        var kind = (header.Counter & Handshake.SupportsDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
+        peer.SupportsBundles = (header.Counter & Handshake.SupportsBundles) != 0;
+        var hasNewOwnId = peer.Establish(FrameHeader.Session(frame), keyIndex, kind);
         if (hasNewOwnId) Greet(peer);
         return FrameFault.None;
     }
 
-    private FrameFault OpenData(
+    private FrameFault HandleData(
         Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame, out ReadOnlyMemory<byte>? message)
     {
         message = null;
         var session = peer.Session;
-        if (session is null || !peer.Knows(FrameHeader.Session(frame)) || !header.IsBoundTo(frame, peer.Own))
+        if (session is null || !peer.IsCurrentSession(FrameHeader.Session(frame))
+            || !header.IsBoundTo(frame, peer.OwnSessionId))
         {
             // One side has restarted and the other does not know yet. Greet the peer, so that the next message can be
             // read.
@@ -254,7 +255,7 @@ internal sealed class SecureChannel : IDisposable
 
         var length = frame.Length - FrameHeader.Length - PeerSession.TagLength;
         if (length < ChunkHeader) return FrameFault.Forged;
-        var plain = _opened.AsSpan();
+        var plain = _decrypted.AsSpan();
         var fault = session.TryOpen(frame, header, plain);
         // The peer may have missed that the former key was dropped. A greeting shows it which key this node has.
         if (fault == FrameFault.Forged) Greet(peer);
@@ -266,34 +267,34 @@ internal sealed class SecureChannel : IDisposable
         if (chunk.Length > MaxChunk || (index < count - 1 && chunk.Length != MaxChunk)) return FrameFault.Undecodable;
         var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[MessageNumberAt..]);
         message = count == 1
-            ? _opened.AsMemory(ChunkHeader, chunk.Length)
+            ? _decrypted.AsMemory(ChunkHeader, chunk.Length)
             : session.Reassembly.Add(number, index, count, chunk);
         return FrameFault.None;
     }
 
     private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, int? network)
     {
-        var chunks = Math.Max(1, (message.Length + MaxChunk - 1) / MaxChunk);
-        Invariant.That(chunks <= Reassembly.MaxChunks);
+        var chunkCount = Math.Max(1, (message.Length + MaxChunk - 1) / MaxChunk);
+        Invariant.That(chunkCount <= Reassembly.MaxChunks);
         var number = unchecked(peer.NextMessage++);
         var length = 0;
-        for (var i = 0; i < chunks; i++)
+        for (var i = 0; i < chunkCount; i++)
         {
             var part = message[(i * MaxChunk)..Math.Min(message.Length, (i + 1) * MaxChunk)];
-            _chunk[0] = (byte)i;
-            _chunk[1] = (byte)chunks;
-            BinaryPrimitives.WriteUInt32LittleEndian(_chunk.AsSpan(MessageNumberAt), number);
-            part.CopyTo(_chunk.AsSpan(ChunkHeader));
-            session.Seal(_frames.AsSpan(length), _chunk.AsSpan(0, ChunkHeader + part.Length));
+            _chunkBuffer[0] = (byte)i;
+            _chunkBuffer[1] = (byte)chunkCount;
+            BinaryPrimitives.WriteUInt32LittleEndian(_chunkBuffer.AsSpan(MessageNumberAt), number);
+            part.CopyTo(_chunkBuffer.AsSpan(ChunkHeader));
+            session.Seal(_sendBuffer.AsSpan(length), _chunkBuffer.AsSpan(0, ChunkHeader + part.Length));
             length += FrameHeader.Length + ChunkHeader + part.Length + PeerSession.TagLength;
         }
 
-        _transmit(peer.Node, network, _frames.AsSpan(0, length));
+        _transmit(peer.Node, network, _sendBuffer.AsSpan(0, length));
     }
 
     private void Greet(Peer peer)
     {
-        if (!peer.MayGreet()) return;
+        if (!peer.TryStartGreeting()) return;
         Span<byte> hello = stackalloc byte[Handshake.FrameLength];
         peer.Handshake.WriteHello(hello);
         _transmit(peer.Node, network: null, hello);

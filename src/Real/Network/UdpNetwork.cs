@@ -10,19 +10,19 @@ namespace Ocf.Real;
 /// Carries messages between nodes over UDP on IPv4 or IPv6 (paper 4.2.2). Every datagram is encrypted and
 /// authenticated. There is deliberately no unencrypted mode, because an attacker or a hurried operator could enable it.
 /// </summary>
-internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
+internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
 {
     /// <summary>
     /// Limits the messages received per turn to about as many as the node handles, so that a flood cannot starve
     /// timers.
     /// </summary>
-    private const int MaxInTurn = 64;
+    private const int MaxMessagesPerTurn = 64;
 
     /// <summary>
     /// The limit per turn including refused packets. It is higher because packets without the key are cheap to drop,
     /// and must not fill the socket's buffer while the node is busy.
     /// </summary>
-    private const int MaxWithRefused = 4096;
+    private const int MaxDatagramsPerTurn = 4096;
 
     // How often, and at what interval, the peers are asked again to prove that they hold a key.
     private const int KeyProofRetries = 30;
@@ -37,11 +37,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
     private readonly NetworkPaths _paths;
-    private NodeSet _heard;
+    private NodeSet _recentSenders;
     private long _outsidersVersion;
     private NodeSet _configured;
     private bool _acceptsStrangers;
-    private bool _closed;
+    private bool _isClosed;
 
     /// <param name="endPoints">The end points of all nodes. This node binds its own.</param>
     /// <param name="codec">Decodes the messages of the cluster's components.</param>
@@ -55,14 +55,15 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _retired = new RetiredChannels(self, _channel, Transmit);
         _configured = endPoints.Nodes;
         _bundles = new MessageBundles((peer, bytes) => _channel.Send(peer, bytes));
-        _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
+        _acknowledgements =
+            new HeldAcknowledgements((peer, acknowledge) => EncodeAndSend(NodeSet.Of(peer), acknowledge));
     }
 
     /// <summary>
     /// Raised when a node's machine answers that nothing listens on the node's port. This is only a hint, because the
     /// answer is not authenticated.
     /// </summary>
-    public event Action<NodeId>? FoundClosed;
+    public event Action<NodeId>? ClosedPortFound;
 
     /// <summary>Statistics for display only, because they may change while they are being read.</summary>
     public NetworkCounters Counters => _channel.Counters;
@@ -75,7 +76,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         }
     }
 
-    public int UntilDue => _acknowledgements.UntilDue(Now);
+    public int MillisecondsUntilFlush => _acknowledgements.UntilDue(NowMs);
 
     internal RefusedPackets Refused => _channel.Refused;
 
@@ -89,13 +90,13 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
-    private long Now => Time.GetTimestamp() / (Time.TimestampFrequency / 1000);
+    private long NowMs => Time.GetTimestamp() / (Time.TimestampFrequency / 1000);
 
     /// <param name="poller">The poller whose thread reads the sockets.</param>
     public void Start(Poller poller)
     {
-        poller.WatchFirst(_paths.Sockets[0].Socket.SafeHandle, Receive);
-        foreach (var further in _paths.Sockets[1..]) poller.JoinFirst(further.Socket.SafeHandle);
+        poller.WatchPriority(_paths.Sockets[0].Socket.SafeHandle, Receive);
+        foreach (var socket in _paths.Sockets[1..]) poller.AddPrioritySocket(socket.Socket.SafeHandle);
         lock (_gate) _channel.GreetAll();
         Flush();
     }
@@ -108,14 +109,14 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            if (_closed) return;
+            if (_isClosed) return;
             if (message is Acknowledge acknowledge)
             {
-                foreach (var peer in to) _acknowledgements.Hold(peer, acknowledge, Now);
+                foreach (var peer in to) _acknowledgements.Hold(peer, acknowledge, NowMs);
             }
             else
             {
-                Seal(to, message);
+                EncodeAndSend(to, message);
             }
 
             if (message is not (Data or Acknowledge)) _paths.Flush();
@@ -126,24 +127,24 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            if (_closed) return;
-            var now = Now;
+            if (_isClosed) return;
+            var now = NowMs;
             _acknowledgements.ReleaseDue(now);
             _acknowledgements.ReleaseTo(_bundles.Peers);
-            _bundles.ReleaseAll();
+            _bundles.FlushAll();
             _paths.Flush();
             _paths.ForgetPrevious(now);
         }
     }
 
     /// <summary>The nodes from which a message has come since the last call.</summary>
-    internal NodeSet TakeHeard()
+    internal NodeSet DrainRecentSenders()
     {
         lock (_gate)
         {
-            var heard = _heard;
-            _heard = NodeSet.Empty;
-            return heard;
+            var senders = _recentSenders;
+            _recentSenders = NodeSet.Empty;
+            return senders;
         }
     }
 
@@ -153,7 +154,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// </summary>
     internal async Task<NodeSet> FindWithoutKeyAsync(bool isPrevious)
     {
-        for (var tries = KeyProofRetries; ; tries--)
+        for (var retriesLeft = KeyProofRetries; ; retriesLeft--)
         {
             NodeSet lacking;
             lock (_gate)
@@ -162,7 +163,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
                 _paths.Flush();
             }
 
-            if (lacking.IsEmpty || tries == 0) return lacking;
+            if (lacking.IsEmpty || retriesLeft == 0) return lacking;
             await Task.Delay(KeyProofInterval).ConfigureAwait(false);
         }
     }
@@ -170,21 +171,21 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// <inheritdoc cref="SecureChannel.PrepareFor"/>
     internal bool PrepareFor(ClusterKey next)
     {
-        lock (_gate) return !_closed && _channel.PrepareFor(next);
+        lock (_gate) return !_isClosed && _channel.PrepareFor(next);
     }
 
-    /// <inheritdoc cref="SecureChannel.Knows"/>
-    internal bool Knows(ClusterKey key)
+    /// <inheritdoc cref="SecureChannel.SharesKeyWith"/>
+    internal bool SharesKeyWith(ClusterKey key)
     {
-        lock (_gate) return _channel.Knows(key);
+        lock (_gate) return _channel.SharesKeyWith(key);
     }
 
-    /// <inheritdoc cref="SecureChannel.Replace"/>
-    internal void Replace(ClusterKey key)
+    /// <inheritdoc cref="SecureChannel.ReplaceKey"/>
+    internal void ReplaceKey(ClusterKey key)
     {
         lock (_gate)
-            if (!_closed)
-                _channel.Replace(key);
+            if (!_isClosed)
+                _channel.ReplaceKey(key);
     }
 
     /// <inheritdoc cref="NetworkPaths.PrepareFor"/>
@@ -201,17 +202,17 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// </param>
     /// <param name="acceptsStrangers">See <see cref="ReachOutsiders.AcceptsStrangers"/>.</param>
     /// <param name="retiredKeys">See <see cref="ReachOutsiders.Keys"/>.</param>
-    internal void Reach(
+    internal void SetOutsiders(
         long version, bool acceptsStrangers, IReadOnlyDictionary<NodeId, ClusterKey> retiredKeys,
         IReadOnlyList<OutsiderAddress> outsiders)
     {
         lock (_gate)
         {
-            if (_closed || version < _outsidersVersion) return;
+            if (_isClosed || version < _outsidersVersion) return;
             _outsidersVersion = version;
             _paths.Outsiders = outsiders;
             _acceptsStrangers = acceptsStrangers;
-            _channel.TalkTo(_paths.Peers);
+            _channel.SetPeers(_paths.Peers);
             _retired.Replace(retiredKeys);
             Refused.ForgetUnknownNodes();
         }
@@ -220,15 +221,15 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// <summary>Switches to new addresses, and keeps the existing sessions.</summary>
     /// <param name="overlap">How long this node also keeps using the previous addresses.</param>
     /// <param name="poller">The poller on whose thread this method is called.</param>
-    internal void Move(NodeAddresses next, TimeSpan overlap, Poller poller)
+    internal void SwitchAddresses(NodeAddresses next, TimeSpan overlap, Poller poller)
     {
         lock (_gate)
         {
             _paths.Flush();
-            _paths.Move(next, Now + (long)overlap.TotalMilliseconds);
-            _channel.TalkTo(_paths.Peers);
+            _paths.SwitchTo(next, NowMs + (long)overlap.TotalMilliseconds);
+            _channel.SetPeers(_paths.Peers);
             _configured = next.EndPoints.Nodes;
-            foreach (var bound in next.Bound) poller.JoinFirst(bound.Socket.SafeHandle);
+            foreach (var bound in next.Bound) poller.AddPrioritySocket(bound.Socket.SafeHandle);
         }
     }
 
@@ -237,8 +238,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            if (_closed) return;
-            _closed = true;
+            if (_isClosed) return;
+            _isClosed = true;
             _paths.Dispose();
         }
 
@@ -252,7 +253,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         Counters.Sent += _paths.Add(to, network, frames) * packetCount;
     }
 
-    private void Seal(NodeSet to, Message message)
+    private void EncodeAndSend(NodeSet to, Message message)
     {
         _writer.Clear();
         Codec.Encode(message, _writer);
@@ -260,20 +261,21 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         foreach (var node in to)
         {
             _retired.Send(node, message, _writer.Written);
-            if (_channel.OpensBundles(node) && _bundles.TryAdd(node, message, _writer.Written)) continue;
+            if (_channel.SupportsBundles(node) && _bundles.TryAdd(node, message, _writer.Written)) continue;
             _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
         }
     }
 
     private void ReportClosed(NodeSocket socket)
     {
-        var to = new SocketAddress(socket.Own.AddressFamily);
+        var to = new SocketAddress(socket.LocalEndPoint.AddressFamily);
         var closed = NodeSet.Empty;
         // Limit the work, because anyone can forge these errors. The poller reports the socket again if more remain.
-        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(socket.Socket, to); taken++)
-            if (_paths.NoteClosed(to) is { } node)
+        for (var errorCount = 0; errorCount < MaxMessagesPerTurn
+            && ClosedPorts.TryDequeueError(socket.Socket, to); errorCount++)
+            if (_paths.RecordClosedPort(to) is { } node)
                 closed += node;
-        foreach (var node in closed) FoundClosed?.Invoke(node);
+        foreach (var node in closed) ClosedPortFound?.Invoke(node);
     }
 
     private void Receive()
@@ -285,12 +287,12 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     private void Receive(NodeSocket socket)
     {
-        var received = socket.Received;
+        var batch = socket.ReceiveBatch;
         var delivered = 0;
-        var taken = 0;
-        while (delivered < MaxInTurn && taken < MaxWithRefused)
+        var datagramCount = 0;
+        while (delivered < MaxMessagesPerTurn && datagramCount < MaxDatagramsPerTurn)
         {
-            var count = received.Receive();
+            var count = batch.Receive();
             // An error here was caused by a packet that we sent earlier. The socket remains usable.
             if (count < 0) ReportClosed(socket);
             for (var i = 0; i < count; i++)
@@ -299,7 +301,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
             // A batch that is not full has emptied the socket.
             if (count != NodeSocket.BatchSize) return;
-            taken += count;
+            datagramCount += count;
         }
     }
 
@@ -307,14 +309,15 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// <returns>True if any of its packets completes a message.</returns>
     private bool HandleDatagram(NodeSocket socket, int index)
     {
-        var received = socket.Received;
-        var train = received.Received(index, out var control);
-        var length = PacketTrain.PacketLength(control) ?? train.Length;
-        if (_acceptsStrangers && _channel.FindStranger(train[..Math.Min(length, train.Length)]) is { } stranger)
-            AddStranger(stranger, socket, received.SourceOf(index));
+        var batch = socket.ReceiveBatch;
+        var datagram = batch.GetReceived(index, out var control);
+        var length = PacketTrain.PacketLength(control) ?? datagram.Length;
+        if (_acceptsStrangers
+            && _channel.FindUnknownSender(datagram[..Math.Min(length, datagram.Length)]) is { } stranger)
+            AddStranger(stranger, socket, batch.SourceOf(index));
         var hasMessage = false;
-        for (var at = 0; at < train.Length; at += length)
-            hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
+        for (var offset = 0; offset < datagram.Length; offset += length)
+            hasMessage |= TryDeliver(datagram.Slice(offset, Math.Min(length, datagram.Length - offset)));
         return hasMessage;
     }
 
@@ -322,7 +325,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private void AddStranger(NodeId stranger, NodeSocket socket, SocketAddress source)
     {
         _paths.AddOutsider(stranger, socket, source);
-        _channel.TalkTo(_paths.Peers);
+        _channel.SetPeers(_paths.Peers);
     }
 
     /// <returns>True if the packet completes a message or bundle from a peer.</returns>
@@ -330,8 +333,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         var channel = _retired.Find(frame, _configured) ?? _channel;
         if (channel.Accept(frame, out var sender) is not { } bytes) return false;
-        _paths.NoteHeard(sender);
-        _heard += sender;
+        _paths.ClearClosed(sender);
+        _recentSenders += sender;
         if (!MessageBundles.IsBundle(bytes.Span))
         {
             Deliver(channel, sender, bytes.Span);
@@ -339,7 +342,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         }
 
         var rest = bytes.Span[1..]; // Skips the zero byte that marks a bundle.
-        while (MessageBundles.TryTake(ref rest, out var each)) Deliver(channel, sender, each);
+        while (MessageBundles.TryReadMessage(ref rest, out var each)) Deliver(channel, sender, each);
         if (!rest.IsEmpty) channel.Refuse(FrameFault.Undecodable, sender);
         return true;
     }

@@ -9,8 +9,8 @@ namespace Ocf.Real;
 /// duplicate address detection or a name service. If the daemon exited instead, it would stay down until an operator
 /// started it.
 /// </summary>
-/// <param name="stopped">Completes when the daemon is asked to stop, which ends the wait.</param>
-internal sealed class AddressWait(NodeLog log, Task stopped)
+/// <param name="stopRequested">Completes when the daemon is asked to stop, which ends the wait.</param>
+internal sealed class AddressWait(NodeLog log, Task stopRequested)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
@@ -32,8 +32,8 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     {
         await hosts.PrepareAsync(cluster, self).ConfigureAwait(false);
         var ownNames = HostNames.NamesOf(cluster, NodeSet.Of(self));
-        var unresolved = ownNames.Intersect(hosts.UnknownOf(cluster)).FirstOrDefault();
-        if (unresolved is not null) return HostNames.NotResolved(unresolved);
+        var unresolved = ownNames.Intersect(hosts.UnresolvedNames(cluster)).FirstOrDefault();
+        if (unresolved is not null) return HostNames.DescribeUnresolved(unresolved);
         return WhyAbsent(hosts.EndPointsOf(cluster, self).Of(self));
     }
 
@@ -42,10 +42,10 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     /// </summary>
     public async Task<NodeId?> IdentifyAsync(ClusterConfiguration cluster, NodeProcessOptions options)
     {
-        if (options.Node is not null) return Identity.Of(cluster, options.Node, options.ConfigPath);
+        if (options.Node is not null) return Identity.Resolve(cluster, options.Node, options.ConfigPath);
         var resolved = new HostNames(dataDirectory: null);
         var found = NodeSet.Empty;
-        if (!await UntilAsync(FindAsync).ConfigureAwait(false)) return null;
+        if (!await WaitUntilAsync(FindAsync).ConfigureAwait(false)) return null;
         if (found.Count == 1) return found.Lowest;
         throw new ConfigurationFault($"{options.ConfigPath}: {Identity.WhyUnknown(cluster, found)}");
 
@@ -59,23 +59,24 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     /// <summary>Repeats a check until it succeeds, and logs each new reason for the wait.</summary>
     /// <param name="check">Returns a description of what is missing, or null when the wait is over.</param>
     /// <returns>False if the daemon was asked to stop meanwhile.</returns>
-    public async Task<bool> UntilAsync(Func<Task<string?>> check)
+    public async Task<bool> WaitUntilAsync(Func<Task<string?>> check)
     {
-        string? last = null;
+        string? lastReason = null;
         while (await check().ConfigureAwait(false) is { } why)
         {
             if (HasFallback) throw new ConfigurationFault(why);
-            if (why != last)
+            if (why != lastReason)
             {
                 log.Warning("start", $"waiting for an address: {why}");
-                SystemdNotifier.Waiting($"waiting for an address: {why}");
+                SystemdNotifier.NotifyWaiting($"waiting for an address: {why}");
             }
 
-            last = why;
-            if (await Task.WhenAny(stopped, Task.Delay(Interval)).ConfigureAwait(false) == stopped) return false;
+            lastReason = why;
+            if (await Task.WhenAny(stopRequested, Task.Delay(Interval)).ConfigureAwait(false) == stopRequested)
+                return false;
         }
 
-        if (last is not null) log.Notice("start", "the address has come");
+        if (lastReason is not null) log.Notice("start", "the address has come");
         return true;
     }
 }

@@ -39,26 +39,27 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
                 : $"{path}: this is no file of 'ocf cluster backup'");
         }
 
-        var damaged = new InvalidDataException($"{path}: damaged or cut short; use another copy");
-        var end = file.Length - SHA256.HashSizeInBytes;
-        if (end < Format.Length || !file[end..].SequenceEqual(SHA256.HashData(file[..end]))) throw damaged;
+        var damagedError = new InvalidDataException($"{path}: damaged or cut short; use another copy");
+        var checksumAt = file.Length - SHA256.HashSizeInBytes;
+        if (checksumAt < Format.Length || !file[checksumAt..].SequenceEqual(SHA256.HashData(file[..checksumAt])))
+            throw damagedError;
 
-        const int header = ClientFrames.HeaderLength;
-        var cluster = default(byte[]);
+        const int headerLength = ClientFrames.HeaderLength;
+        var clusterFile = default(byte[]);
         var parts = new List<BackupPart>();
-        var rest = file[Format.Length..end];
-        while (rest.Length >= header)
+        var rest = file[Format.Length..checksumAt];
+        while (rest.Length >= headerLength)
         {
-            var length = ClientFrames.LengthOf(rest, rest.Length - header) ?? throw damaged;
-            var frame = rest.Slice(header, length);
+            var length = ClientFrames.LengthOf(rest, rest.Length - headerLength) ?? throw damagedError;
+            var frame = rest.Slice(headerLength, length);
             // The first frame is the cluster file, and all others are parts.
-            if (cluster is null) cluster = frame.ToArray();
+            if (clusterFile is null) clusterFile = frame.ToArray();
             else if (ClientFrames.TryDecode<BackupPart>(frame, Composition.Codec, out var part)) parts.Add(part);
-            else throw damaged;
-            rest = rest[(header + frame.Length)..];
+            else throw damagedError;
+            rest = rest[(headerLength + frame.Length)..];
         }
 
-        return cluster is not null && parts.Count > 0 ? new BackupFile(cluster, parts) : throw damaged;
+        return clusterFile is not null && parts.Count > 0 ? new BackupFile(clusterFile, parts) : throw damagedError;
     }
 
     /// <summary>

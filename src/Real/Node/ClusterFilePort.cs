@@ -11,11 +11,11 @@ namespace Ocf.Real;
 /// Performs the parts of a configuration change that need the real machine: parsing and writing cluster files, loading
 /// keys, resolving host names and binding sockets. The work runs off the node's thread.
 /// </summary>
-/// <param name="read">Parses a cluster file, given its bytes and the name to use for it in remarks.</param>
+/// <param name="parseFile">Parses a cluster file, given its bytes and the name to use for it in remarks.</param>
 /// <param name="start">The cluster file with which this incarnation started, and its parsed settings.</param>
 internal sealed class ClusterFilePort(
     NodeProcessOptions options,
-    Func<byte[], string, NodeSettings> read,
+    Func<byte[], string, NodeSettings> parseFile,
     RealNode node,
     ConfigurationFiles files,
     HostNames hosts,
@@ -28,9 +28,9 @@ internal sealed class ClusterFilePort(
     private static readonly TimeSpan CompareInterval = TimeSpan.FromSeconds(2);
 
     // The serial queue. It runs the work that changes files or the fields below, one task at a time.
-    private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly TaskFactory _serialQueue = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
     private readonly KeyFolder _keys = new(options.ConfigPath, node.Configuration.Name);
-    private readonly ClusterFileExport _export = new(options.ConfigPath, files, log);
+    private readonly ClusterFileExporter _exporter = new(options.ConfigPath, files, log);
 
     // Caches the last file parsed, because a node usually applies a file right after checking it.
     private Parsed? _lastParsed;
@@ -40,12 +40,12 @@ internal sealed class ClusterFilePort(
 
     // Revision numbers: the highest that was parsed, the last that could not be applied, and the last that was
     // recorded in EarlierFiles from the replicated history.
-    private ulong _lastRead;
-    private ulong _failed;
-    private ulong? _remembered;
+    private ulong _highestParsedRevision;
+    private ulong _failedRevision;
+    private ulong? _lastRecordedRevision;
 
     // The state of the cluster file that was last reported to the node.
-    private FileState? _state;
+    private FileState? _reportedState;
     private bool _isStopped;
 
     /// <summary>
@@ -56,7 +56,7 @@ internal sealed class ClusterFilePort(
     /// <summary>
     /// Raised when this incarnation must end, so that the next one starts with the given configuration.
     /// </summary>
-    public event Action<NextConfiguration>? RestartDue;
+    public event Action<NextConfiguration>? RestartRequested;
 
     /// <summary>The cluster file that the node runs, and its revision.</summary>
     public NextConfiguration Running { get; private set; } =
@@ -76,8 +76,10 @@ internal sealed class ClusterFilePort(
     /// The configuration to report to clients. After a failed revision this has the new number with the old file, which
     /// is how released command lines recognise the failure.
     /// </summary>
-    public NextConfiguration Shown =>
-        _failed > Running.Agreed.Number ? Running with { Agreed = new AgreedText(_failed, Text: "") } : Running;
+    public NextConfiguration ReportedConfiguration =>
+        _failedRevision > Running.Agreed.Number
+            ? Running with { Agreed = new AgreedText(_failedRevision, Text: "") }
+            : Running;
 
     /// <summary>Handles a component's call in the background, and posts the reply to the node's thread.</summary>
     public void Ask(int component, ConfigurationCall call) => _ = Task.Run(async () =>
@@ -97,7 +99,7 @@ internal sealed class ClusterFilePort(
         {
             // A revision reaches all nodes at once, so even a bug here must not crash the node.
             var isExpected = fault is ConfigurationFault or IOException or UnauthorizedAccessException;
-            reply = Failure(call, isExpected ? fault.Message : $"a bug of ours: {fault}");
+            reply = CreateFailureReply(call, isExpected ? fault.Message : $"a bug of ours: {fault}");
         }
 
         if (reply is not null) node.Pump.PostReply(component, reply);
@@ -111,30 +113,30 @@ internal sealed class ClusterFilePort(
         return call switch
         {
             ReadStartFile => Pack(
-                call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
+                call.Id, start.File, start.Settings, $"{Accounts.CurrentUserName}@{Environment.MachineName}"),
             ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
             ParseRevision parse => Parse(parse),
             EditFile edit => options.Edit?.Invoke(edit)
                 ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
             MakeKey make => _keys.Make(make),
             ReadRetiredKey retired => ReadRetired(retired),
-            ReachOutsiders outsiders => await ReachAsync(outsiders).ConfigureAwait(false),
-            TryFile trial => await TryAsync(trial).ConfigureAwait(false),
+            ReachOutsiders outsiders => await ReachOutsidersAsync(outsiders).ConfigureAwait(false),
+            TryFile trial => await TestFileAsync(trial).ConfigureAwait(false),
             InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
-            _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
+            _ => await _serialQueue.StartNew(() => _isStopped ? null : HandleSerialCall(call)).ConfigureAwait(false),
         };
     }
 
     /// <summary>Makes a revision durable. From then on the node never goes back to an earlier one.</summary>
-    /// <param name="mayWait">If true, a failure only logs a warning, and the write is retried later.</param>
-    public void Keep(NextConfiguration next, bool mayWait)
+    /// <param name="mayWriteLater">If true, a failure only logs a warning, and the write is retried later.</param>
+    public void Persist(NextConfiguration next, bool mayWriteLater)
     {
         try
         {
             Write(next);
             IsUnwritten = false;
         }
-        catch (Exception fault) when (mayWait && fault is IOException or UnauthorizedAccessException)
+        catch (Exception fault) when (mayWriteLater && fault is IOException or UnauthorizedAccessException)
         {
             if (!IsUnwritten) log.Warning("config", $"cannot write change {next.Agreed.Number} yet: {fault.Message}");
             IsUnwritten = true;
@@ -143,12 +145,12 @@ internal sealed class ClusterFilePort(
 
     private void Write(NextConfiguration next)
     {
-        using var loan = node.Reserve.LendForFiles();
+        using var loan = node.Reserve.LendForConfigurationFiles();
         var wasCommitted = files.IsCommitted(next);
         if (!wasCommitted)
         {
             var number = next.Agreed.Number;
-            RememberRunning();
+            RecordRunningFile();
             if (files.SaveIfForked(number, next.File) is { } saved)
                 log.Warning(
                     "config", $"change {number} may lack changes that only this node had; its file is in {saved}");
@@ -156,7 +158,7 @@ internal sealed class ClusterFilePort(
             files.Commit(next.Agreed, edited: wasEditedByHand ? Running.File : null);
         }
 
-        _export.Run(next, Running.File, keepsEdit: wasCommitted);
+        _exporter.Export(next, Running.File, keepsEdit: wasCommitted);
     }
 
     /// <summary>
@@ -165,12 +167,12 @@ internal sealed class ClusterFilePort(
     public async Task FollowHostNamesAsync()
     {
         var haveChanged = false;
-        while (await _inTurn.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false))
+        while (await _serialQueue.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false))
         {
             // Wait for an additional token timeout, because a healthy peer may be silent for that long.
             await Task.Delay(LookupInterval + _installed.Timing.Token).ConfigureAwait(false);
-            var heard = node.Network.TakeHeard();
-            haveChanged = await hosts.RefreshAsync(_installed, node.Self, heard).ConfigureAwait(false);
+            var recentSenders = node.Network.DrainRecentSenders();
+            haveChanged = await hosts.RefreshAsync(_installed, node.Self, recentSenders).ConfigureAwait(false);
         }
     }
 
@@ -188,15 +190,15 @@ internal sealed class ClusterFilePort(
             var state = files.Compare(running.File);
             var keyFault = FindKeyFault();
             var history = await node.AskAsync(ReadUnrecordedHistory).ConfigureAwait(false);
-            await _inTurn.StartNew(() =>
+            await _serialQueue.StartNew(() =>
             {
                 if (_isStopped || !ReferenceEquals(running, Running)) return;
-                Report(state);
+                ReportFileState(state);
                 if (keyFault is not null && keyFault != node.KeyFault) log.Error("config", keyFault);
                 node.KeyFault = keyFault;
-                if (IsUnwritten) Keep(Running, mayWait: true);
-                else _export.Retry(Running);
-                if (history.Length > 0) Remember(history);
+                if (IsUnwritten) Persist(Running, mayWriteLater: true);
+                else _exporter.Retry(Running);
+                if (history.Length > 0) RecordHistory(history);
             }).ConfigureAwait(false);
             await Task.Delay(CompareInterval).ConfigureAwait(false);
         }
@@ -205,9 +207,9 @@ internal sealed class ClusterFilePort(
     /// <summary>
     /// Waits for the current write and prevents further ones, because the next incarnation may soon own the files.
     /// </summary>
-    public Task StopAsync() => _inTurn.StartNew(() => _isStopped = true);
+    public Task StopAsync() => _serialQueue.StartNew(() => _isStopped = true);
 
-    private static FileParsed ReplyOf(long id, ConfigurationChange change, string text, NodeSettings settings)
+    private static FileParsed CreateParseReply(long id, ConfigurationChange change, string text, NodeSettings settings)
     {
         if (settings.Cluster is not { } cluster)
         {
@@ -233,28 +235,28 @@ internal sealed class ClusterFilePort(
         // Use ASCII only, because the text is split into parts by characters while their size limit is in bytes.
         var ascii = string.Concat(by.Select(letter => letter is > ' ' and <= '~' ? letter : '_'));
         var change = new ConfigurationChange(DateTimeOffset.UtcNow, ascii == "" ? "unknown" : ascii, file);
-        return ReplyOf(id, change, change.ToString(), settings);
+        return CreateParseReply(id, change, change.ToString(), settings);
     }
 
     private AgreedText[] ReadUnrecordedHistory(Stack stack) =>
-        stack.Components.OfType<ConfigurationChanges>().FirstOrDefault()?.HistoryAfter(_remembered) ?? [];
+        stack.Components.OfType<ConfigurationChanges>().FirstOrDefault()?.HistoryAfter(_lastRecordedRevision) ?? [];
 
     private async Task<FileParsed> ParseAsync(ParseFile call)
     {
         var file = call.Content.Bytes.ToArray();
-        var reply = Pack(call.Id, file, read(file, "the new configuration"), call.By);
+        var reply = Pack(call.Id, file, parseFile(file, "the new configuration"), call.By);
         _lastParsed = reply.File as Parsed;
         if (reply.File?.Cluster is not { } next) return reply;
         var names = NewNamesOf(next);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
-        string[] errors = [.. names.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved)];
+        string[] errors = [.. names.Intersect(hosts.UnresolvedNames(next)).Select(HostNames.DescribeUnresolved)];
         return errors.Length == 0 ? reply : new FileParsed(call.Id, File: null, errors);
     }
 
     private FileParsed Parse(ParseRevision call)
     {
         var (number, text) = call.Revision;
-        _lastRead = Math.Max(_lastRead, number);
+        _highestParsedRevision = Math.Max(_highestParsedRevision, number);
         return Unpack(call.Id, text, $"change {number}");
     }
 
@@ -265,29 +267,29 @@ internal sealed class ClusterFilePort(
         if (_lastParsed is { } known && known.Text == text) return new FileParsed(id, known, Errors: []);
         var change = ConfigurationChange.Parse(text)
             ?? throw new ConfigurationFault("no cluster file was written there; apply one with 'ocf config apply'");
-        return ReplyOf(id, change, text, read(change.File, name));
+        return CreateParseReply(id, change, text, parseFile(change.File, name));
     }
 
     /// <summary>Tests whether this machine could run a proposed file. Null if the incarnation is ending.</summary>
-    private async Task<FileTried?> TryAsync(TryFile call)
+    private async Task<FileTried?> TestFileAsync(TryFile call)
     {
         var parsed = Unpack(call.Id, call.Text, "the new configuration");
         if (parsed.File is not Parsed file) return new FileTried(call.Id, parsed.Errors[0]);
         _lastParsed = file;
         var names = NewNamesOf(file.Cluster);
-        var trial = new MachineTrial(node, hosts);
+        var trial = new MachineCheck(node, hosts);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
-        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
-        missing ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, RunsAsync)
+        var objection = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
+        objection ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
             .ConfigureAwait(false);
-        var tried = await _inTurn.StartNew(() =>
+        var trialResult = await _serialQueue.StartNew(() =>
         {
             if (_isStopped) return null;
             var key = LoadKey(file, isCommitted: false);
             return trial.Run(call.Id, key, _installed, file.Cluster, names);
         }).ConfigureAwait(false);
-        if (tried is null || missing is null) return tried;
-        return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
+        if (trialResult is null || objection is null) return trialResult;
+        return trialResult with { Doubt = trialResult.Doubt == "" ? objection : $"{objection}; {trialResult.Doubt}" };
     }
 
     /// <summary>
@@ -295,18 +297,18 @@ internal sealed class ClusterFilePort(
     /// separate from the members' lookup, so that it cannot change their addresses. Packets go to every address of an
     /// outsider, because only it knows which one it has bound.
     /// </summary>
-    private async Task<Reply?> ReachAsync(ReachOutsiders call)
+    private async Task<Reply?> ReachOutsidersAsync(ReachOutsiders call)
     {
-        var found = new HostNames(dataDirectory: null);
+        var resolver = new HostNames(dataDirectory: null);
         var distinctHosts = call.Nodes.SelectMany(each => each.Addresses).Distinct();
-        await found.LookUpAsync(distinctHosts.Where(host => found.AddressesOf(host) is [])).ConfigureAwait(false);
+        await resolver.LookUpAsync(distinctHosts.Where(host => resolver.AddressesOf(host) is [])).ConfigureAwait(false);
         var addresses =
             from outsider in call.Nodes
             from host in outsider.Addresses.Index()
-            from address in found.AddressesOf(host.Item).Take(MaxOutsiderAddresses)
+            from address in resolver.AddressesOf(host.Item).Take(MaxOutsiderAddresses)
             let port = outsider.Port > 0 ? outsider.Port : NodeConfiguration.DefaultPort
             select new OutsiderAddress(outsider.Id, host.Index, new IPEndPoint(address, port).Serialize());
-        node.Network.Reach(call.Id, call.AcceptsStrangers, RetiredKeysOf(call), [.. addresses]);
+        node.Network.SetOutsiders(call.Id, call.AcceptsStrangers, RetiredKeysOf(call), [.. addresses]);
         return null;
     }
 
@@ -326,10 +328,10 @@ internal sealed class ClusterFilePort(
     private RetiredKeyRead ReadRetired(ReadRetiredKey call)
     {
         var key = _keys.Load(call.File);
-        return new RetiredKeyRead(call.Id, node.Network.Knows(key) ? default : new Payload(key.Export()));
+        return new RetiredKeyRead(call.Id, node.Network.SharesKeyWith(key) ? default : new Payload(key.Export()));
     }
 
-    private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
+    private Task<bool> IsActiveAsync(Resource resource) => node.AskAsync(stack =>
     {
         if (node.Configuration.FindResource(resource.Id) is not (>= 0 and var index)) return false;
         var state = stack.Of<IInstantiation>().StateOf(index);
@@ -345,7 +347,7 @@ internal sealed class ClusterFilePort(
         if (file.Settings.KeyFile != _settings.KeyFile || file.Settings.FormerKeyFile != _settings.FormerKeyFile)
             return options.LoadSharedKey(file.Settings, file.Cluster);
         var loading = Task.Run(() => options.LoadSharedKey(file.Settings, file.Cluster));
-        Task.WaitAny([loading], ClusterFileExport.Timeout);
+        Task.WaitAny([loading], ClusterFileExporter.Timeout);
         // For a failed load, GetResult throws its exception.
         var usesResult = loading.IsCompletedSuccessfully || (loading.IsFaulted && !isCommitted);
         return usesResult ? loading.GetAwaiter().GetResult() : node.Network.Key;
@@ -359,7 +361,7 @@ internal sealed class ClusterFilePort(
     {
         try
         {
-            return node.Network.Knows(options.LoadSharedKey(_settings, _installed))
+            return node.Network.SharesKeyWith(options.LoadSharedKey(_settings, _installed))
                 ? null
                 : $"{_settings.KeyFile} is not the key that the nodes use; copy that from another node";
         }
@@ -369,18 +371,19 @@ internal sealed class ClusterFilePort(
         }
     }
 
-    private void Report(FileState state)
+    private void ReportFileState(FileState state)
     {
-        if (IsUnwritten || _export.IsPending) state = FileState.Unwritten;
-        if (state != _state) node.Pump.PostCommand(new FileCompared(Path.GetFullPath(options.ConfigPath), state));
-        _state = state;
+        if (IsUnwritten || _exporter.IsPending) state = FileState.Unwritten;
+        if (state != _reportedState)
+            node.Pump.PostCommand(new FileCompared(Path.GetFullPath(options.ConfigPath), state));
+        _reportedState = state;
     }
 
     /// <summary>
     /// Adds the running file to the earlier revisions before another file replaces it. A file that was edited by hand
     /// is skipped, because it never was a revision.
     /// </summary>
-    private void RememberRunning()
+    private void RecordRunningFile()
     {
         if (Running.Agreed.VotesBeforeEdit == 0) files.Earlier.Add(Running.File);
     }
@@ -388,12 +391,12 @@ internal sealed class ClusterFilePort(
     /// <summary>
     /// Records past revisions as earlier files. The node may have skipped them, or have run them with an older release.
     /// </summary>
-    private void Remember(AgreedText[] history)
+    private void RecordHistory(AgreedText[] history)
     {
         try
         {
             files.Earlier.Add(history.Select(each => ConfigurationChange.Parse(each.Text)?.File).OfType<byte[]>());
-            _remembered = history[^1].Number;
+            _lastRecordedRevision = history[^1].Number;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -411,23 +414,23 @@ internal sealed class ClusterFilePort(
 
     /// <summary>Handles the calls that change files or keys. Runs on the serial queue.</summary>
     /// <returns>Null if the call ends the incarnation.</returns>
-    private Reply? Change(ConfigurationCall call)
+    private Reply? HandleSerialCall(ConfigurationCall call)
     {
         switch (call)
         {
             case KeyCall rotation:
-                return new KeyReply(call.Id, Run(rotation.Step));
+                return new KeyReply(call.Id, RunKeyStep(rotation.Step));
             case KeepEvidence evidence:
-                Keep(evidence);
+                Persist(evidence);
                 if (!evidence.DropsRevision) return new EvidenceKept(call.Id);
                 _isStopped = true;
-                RestartDue?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
+                RestartRequested?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
                 return null;
             case PrepareRevision { File: Parsed file } prepare:
                 var key = prepare.IsLive
                     ? LoadKey(file, isCommitted: true)
                     : options.LoadSharedKey(file.Settings, file.Cluster);
-                hosts.Inherit(_installed, file.Cluster);
+                hosts.InheritAddresses(_installed, file.Cluster);
                 var endPoints = hosts.EndPointsOf(file.Cluster, node.Self);
                 // Only test the bind and close the socket: the revision may wait a long time, and another may need the
                 // address.
@@ -439,45 +442,47 @@ internal sealed class ClusterFilePort(
                 Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
-                using (node.Reserve.LendForFiles())
+                using (node.Reserve.LendForConfigurationFiles())
                 {
                     hosts.Save(restart.Next);
-                    RememberRunning();
+                    RecordRunningFile();
                 }
 
-                RestartDue?.Invoke(new NextConfiguration(file.Bytes, restart.Next.Agreed) { Fallback = Running.File });
+                RestartRequested?.Invoke(
+                    new NextConfiguration(file.Bytes, restart.Next.Agreed) { Fallback = Running.File });
                 return null;
             default:
                 throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}");
         }
     }
 
-    private void Keep(KeepEvidence call)
+    private void Persist(KeepEvidence call)
     {
-        using var loan = node.Reserve.LendForFiles();
+        using var loan = node.Reserve.LendForConfigurationFiles();
         var copy = call.DropsRevision ? files.DropRevision(Running.File) : null;
         new RevisionFile(options.ConfigPath).Write(call.Evidence);
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
     }
 
-    private KeyResult Run(KeyStep step)
+    private KeyResult RunKeyStep(KeyStep step)
     {
-        string[] used = step.Action == KeyAction.Delete ? [.. KeyFilesOf(read(Running.File, options.ConfigPath))] : [];
-        var result = _keys.Run(step, used);
-        return result with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
+        string[] keyFilesInUse =
+            step.Action == KeyAction.Delete ? [.. KeyFilesOf(parseFile(Running.File, options.ConfigPath))] : [];
+        var result = _keys.Run(step, keyFilesInUse);
+        return result with { Arbiters = [.. node.Witnesses.ArbitersWithCurrentKey.Take(KeyResult.MaxArbiters)] };
     }
 
     /// <summary>Applies a prepared revision to the running node, without a restart.</summary>
     private void Install(Parsed file, ClusterConfiguration next, bool mayWriteLater)
     {
         Invariant.That(_preparedKey is not null);
-        var kept = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
+        var revision = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
-            using var loan = node.Reserve.LendForFiles();
+            using var loan = node.Reserve.LendForConfigurationFiles();
             if (!mayWriteLater) hosts.Save(next);
-            Keep(kept, mayWriteLater);
+            Persist(revision, mayWriteLater);
         }
         catch
         {
@@ -485,19 +490,19 @@ internal sealed class ClusterFilePort(
             throw;
         }
 
-        node.Network.Replace(_preparedKey);
-        node.Witnesses.Replace(_preparedKey);
+        node.Network.ReplaceKey(_preparedKey);
+        node.Witnesses.ReplaceKey(_preparedKey);
         node.ApplyConfiguration(next, addresses);
         _settings = file.Settings;
         _installed = next;
-        Running = kept;
-        Report(_export.IsPending ? FileState.Unwritten : files.Compare(kept.File));
+        Running = revision;
+        ReportFileState(_exporter.IsPending ? FileState.Unwritten : files.Compare(revision.File));
         Installed?.Invoke(file.Settings.Access);
     }
 
-    private Reply Failure(ConfigurationCall call, string why)
+    private Reply CreateFailureReply(ConfigurationCall call, string why)
     {
-        if (call is PrepareRevision or InstallRevision) _failed = _lastRead;
+        if (call is PrepareRevision or InstallRevision) _failedRevision = _highestParsedRevision;
         return call switch
         {
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
@@ -524,7 +529,7 @@ internal sealed class ClusterFilePort(
     private bool ApplyHostNames(bool haveChanged)
     {
         if (_isStopped) return false;
-        List<string> faults = [.. hosts.UnknownOf(_installed).Select(HostNames.NotResolved)];
+        List<string> faults = [.. hosts.UnresolvedNames(_installed).Select(HostNames.DescribeUnresolved)];
         try
         {
             if (haveChanged && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
@@ -541,8 +546,8 @@ internal sealed class ClusterFilePort(
             faults.Add(fault.Message);
         }
 
-        foreach (var fault in faults.Except(node.Unresolved)) log.Error("network", fault);
-        node.Unresolved = faults;
+        foreach (var fault in faults.Except(node.UnresolvedHosts)) log.Error("network", fault);
+        node.UnresolvedHosts = faults;
         return true;
     }
 

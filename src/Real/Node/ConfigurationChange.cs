@@ -24,7 +24,7 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     public static ConfigurationChange? Parse(string text)
     {
         if (text.Split(' ') is not [_, _, var packed]) return null;
-        if (HeaderOf(text) is not var (at, by)) return null;
+        if (ParseHeader(text) is not var (at, by)) return null;
         var bytes = new byte[packed.Length];
         if (!Convert.TryFromBase64String(packed, bytes, out var length)) return null;
         // Rent the buffer: allocating one this large per revision would cause full garbage collections, which pause the
@@ -36,7 +36,7 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     }
 
     /// <summary>Parses the time and the author without unpacking the file. Null if the text is malformed.</summary>
-    internal static (DateTimeOffset At, string By)? HeaderOf(string text)
+    internal static (DateTimeOffset At, string By)? ParseHeader(string text)
     {
         // Cut off the last field first, so that the large compressed file is not copied.
         var header = text[..(text.LastIndexOf(' ') + 1)];
@@ -49,20 +49,20 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     /// <summary>The text that <see cref="Parse"/> reads.</summary>
     public override string ToString()
     {
-        const int quick = 5;
-        const int best = 11;
+        const int fastQuality = 5;
+        const int bestQuality = 11;
         // The best compression is fifty times slower. It matters only where the text must fit in one value (protocol
         // level 2).
-        var text = Pack(quick);
+        var text = Pack(fastQuality);
         var isSlightlyTooLong = text.Length is > StateLimits.Value and < StateLimits.Value * 3 / 2;
-        return isSlightlyTooLong ? Pack(best) : text;
+        return isSlightlyTooLong ? Pack(bestQuality) : text;
     }
 
     private string Pack(int quality)
     {
-        const int window = 22;
+        const int windowBits = 22;
         var packed = new byte[BrotliEncoder.GetMaxCompressedLength(File.Length)];
-        if (!BrotliEncoder.TryCompress(File, packed, out var length, quality, window))
+        if (!BrotliEncoder.TryCompress(File, packed, out var length, quality, windowBits))
             throw new InvalidOperationException("the compressed file is longer than it can be");
         var time = At.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture);
         return $"{time} {By.Replace(' ', '_')} {Convert.ToBase64String(packed, 0, length)}";

@@ -15,11 +15,11 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed class ConfigurationFiles(string clusterFile, string dataDirectory)
 {
-    private readonly string _agreed = Path.Combine(dataDirectory, "agreed-configuration");
+    private readonly string _agreedPath = Path.Combine(dataDirectory, "agreed-configuration");
 
     // Exists while the cluster file still has to be replaced, and holds that file's outdated content.
-    private readonly string _outdated = Path.Combine(dataDirectory, "outdated-configuration");
-    private readonly RevisionFile _copy = new(clusterFile);
+    private readonly string _outdatedPath = Path.Combine(dataDirectory, "outdated-configuration");
+    private readonly RevisionFile _revisionCopy = new(clusterFile);
 
     public EarlierFiles Earlier { get; } = new(dataDirectory);
 
@@ -28,7 +28,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         get
         {
-            if (!File.Exists(_agreed)) return null;
+            if (!File.Exists(_agreedPath)) return null;
             var agreed = ReadAgreed();
             if (ConfigurationChange.Parse(agreed.Text) is not { } change) return null;
             return new NextConfiguration(change.File, agreed);
@@ -36,32 +36,33 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     }
 
     /// <summary>Returns the full path of the file, following symbolic links.</summary>
-    public static string TargetOf(string path) => Path.GetFullPath(
+    public static string ResolvePath(string path) => Path.GetFullPath(
         File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path);
 
     /// <summary>
     /// Returns the stored revision that matches the given content of the cluster file. If none matches, returns the
     /// last revision's number with an empty text.
     /// </summary>
-    public AgreedText Read(ReadOnlySpan<byte> content)
+    public AgreedText FindRevision(ReadOnlySpan<byte> content)
     {
-        var kept = File.Exists(_agreed) ? ReadAgreed() : AgreedText.None;
-        if (IsOf(kept, content)) return kept;
-        if (TryParse(_copy.Revision) is { } copy && copy.Number >= kept.Number && IsOf(copy, content)) return copy;
-        return kept with { Text = "" };
+        var stored = File.Exists(_agreedPath) ? ReadAgreed() : AgreedText.None;
+        if (HasContent(stored, content)) return stored;
+        if (TryParse(_revisionCopy.Revision) is { } copy && copy.Number >= stored.Number && HasContent(copy, content))
+            return copy;
+        return stored with { Text = "" };
     }
 
     /// <summary>
     /// Returns the committed revision if the node must run it instead of this outdated content of the cluster file.
     /// Returns null if the node should run the content itself.
     /// </summary>
-    public NextConfiguration? ReadInsteadOf(ReadOnlySpan<byte> content)
+    public NextConfiguration? FindReplacementFor(ReadOnlySpan<byte> content)
     {
         if (Committed is not { } committed) return null;
-        if (IsUnwritable(content)) return committed with { Fallback = content.ToArray() };
+        if (IsMarkedOutdated(content)) return committed with { Fallback = content.ToArray() };
         // If a rollback was interrupted between its writes, the file has an earlier revision's content but is newer.
-        if (Read(content).Text != "") return null;
-        return Earlier.Contains(content) || EarlierFiles.AreAlike(content, committed.File) ? committed : null;
+        if (FindRevision(content).Text != "") return null;
+        return Earlier.Contains(content) || EarlierFiles.AreEquivalent(content, committed.File) ? committed : null;
     }
 
     /// <summary>Compares the cluster file with the content that the node runs.</summary>
@@ -69,9 +70,10 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         try
         {
-            if (new FileInfo(TargetOf(clusterFile)).Length > ConfigurationChange.MaxFile) return FileState.Unreadable;
+            if (new FileInfo(ResolvePath(clusterFile)).Length > ConfigurationChange.MaxFile)
+                return FileState.Unreadable;
             var content = File.ReadAllBytes(clusterFile);
-            if (EarlierFiles.AreAlike(content, running) || IsUnwritable(content)) return FileState.Same;
+            if (EarlierFiles.AreEquivalent(content, running) || IsMarkedOutdated(content)) return FileState.Same;
             return Earlier.Contains(content) ? FileState.Outdated : FileState.Edited;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -82,20 +84,20 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     /// <summary>Returns whether the given revision is the one stored in the data directory.</summary>
     public bool IsCommitted(NextConfiguration revision) =>
-        File.Exists(_agreed) && TryRead(_agreed) == revision.Agreed with { IsNew = false };
+        File.Exists(_agreedPath) && TryRead(_agreedPath) == revision.Agreed with { IsNew = false };
 
     /// <summary>Whether something else has changed the cluster file since an export has failed.</summary>
     public bool IsRewritten(NextConfiguration revision) =>
-        File.Exists(_outdated)
+        File.Exists(_outdatedPath)
         && Compare(revision.File) is (FileState.Same or FileState.Edited)
-        && !IsUnwritable(File.ReadAllBytes(clusterFile));
+        && !IsMarkedOutdated(File.ReadAllBytes(clusterFile));
 
     /// <summary>
     /// Returns whether the revision has been exported to the cluster file. A later edit is kept, and is reported as
     /// drift.
     /// </summary>
     public bool IsExported(NextConfiguration revision) =>
-        !File.Exists(_outdated) && Compare(revision.File) is FileState.Same or FileState.Edited;
+        !File.Exists(_outdatedPath) && Compare(revision.File) is FileState.Same or FileState.Edited;
 
     /// <summary>
     /// Saves a copy of the last committed cluster file if the given revision may not descend from it: its number is not
@@ -105,9 +107,9 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// <returns>The path of the copy; null if none is needed.</returns>
     public string? SaveIfForked(ulong number, byte[] content)
     {
-        const ulong defaultLag = 20;
-        if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last) return null;
-        var isSuccessor = last.Number < number && number - last.Number <= defaultLag;
+        const ulong maxSkippedRevisions = 20;
+        if (!File.Exists(_agreedPath) || TryRead(_agreedPath) is not { } last) return null;
+        var isSuccessor = last.Number < number && number - last.Number <= maxSkippedRevisions;
         if (isSuccessor) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
         return SaveReplaced(lost.File);
@@ -121,10 +123,10 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string DropRevision(byte[] content)
     {
         var path = SaveReplaced(content);
-        DurableFile.Delete(_agreed);
+        DurableFile.Delete(_agreedPath);
         Earlier.Clear();
-        DurableFile.Delete(_outdated);
-        _copy.WriteRevision("");
+        DurableFile.Delete(_outdatedPath);
+        _revisionCopy.WriteRevision("");
         return path;
     }
 
@@ -134,8 +136,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// </param>
     public void Commit(AgreedText revision, byte[]? edited = null)
     {
-        if (edited is not null) DurableFile.Replace(_outdated, edited);
-        DurableFile.Replace(_agreed, System.Text.Encoding.UTF8.GetBytes(LineOf(revision)));
+        if (edited is not null) DurableFile.Replace(_outdatedPath, edited);
+        DurableFile.Replace(_agreedPath, System.Text.Encoding.UTF8.GetBytes(FormatRevision(revision)));
     }
 
     /// <summary>Writes a committed revision to the cluster file.</summary>
@@ -145,28 +147,28 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// </returns>
     public string? Export(NextConfiguration revision)
     {
-        var target = TargetOf(clusterFile);
+        var target = ResolvePath(clusterFile);
         // Read the old content first. If only the directory sync fails, the file shows the new content, but a crash can
         // bring the old content back.
         var previous = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {
-            _copy.WriteRevision(LineOf(revision.Agreed));
+            _revisionCopy.WriteRevision(FormatRevision(revision.Agreed));
             DurableFile.Replace(target, revision.File);
-            DurableFile.Delete(_outdated);
+            DurableFile.Delete(_outdatedPath);
             return null;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            if (!IsUnwritable(previous)) DurableFile.Replace(_outdated, previous);
+            if (!IsMarkedOutdated(previous)) DurableFile.Replace(_outdatedPath, previous);
             return fault.Message;
         }
     }
 
-    private static string LineOf(AgreedText revision) =>
+    private static string FormatRevision(AgreedText revision) =>
         $"{revision.Number.ToString(CultureInfo.InvariantCulture)} {revision.Text}";
 
-    private static bool IsOf(AgreedText revision, ReadOnlySpan<byte> content) =>
+    private static bool HasContent(AgreedText revision, ReadOnlySpan<byte> content) =>
         ConfigurationChange.Parse(revision.Text) is { } change && content.SequenceEqual(change.File);
 
     private static AgreedText? TryRead(string path) => TryParse(File.ReadAllText(path));
@@ -180,11 +182,11 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         return new AgreedText(number, text);
     }
 
-    private bool IsUnwritable(ReadOnlySpan<byte> content) =>
-        File.Exists(_outdated) && content.SequenceEqual(File.ReadAllBytes(_outdated));
+    private bool IsMarkedOutdated(ReadOnlySpan<byte> content) =>
+        File.Exists(_outdatedPath) && content.SequenceEqual(File.ReadAllBytes(_outdatedPath));
 
-    private AgreedText ReadAgreed() => TryRead(_agreed) ?? throw new StoreFault(
-        $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");
+    private AgreedText ReadAgreed() => TryRead(_agreedPath) ?? throw new StoreFault(
+        $"{_agreedPath}: damaged; remove it, and this node asks the others for the configuration");
 
     private string SaveReplaced(byte[] content)
     {

@@ -11,9 +11,9 @@ public sealed class ControlClient : IDisposable
     /// <summary>Where nodes put their sockets, each under its own name.</summary>
     public const string DefaultDirectory = ClientFrames.SocketFolder;
 
-    private const int MaxAnswer = 16 << 20;
+    private const int MaxAnswerBytes = 16 << 20;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan ConnectRetryDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly NetworkStream _stream;
     private readonly LineReader _lines;
@@ -21,7 +21,7 @@ public sealed class ControlClient : IDisposable
     private ControlClient(Socket socket)
     {
         _stream = new NetworkStream(socket, ownsSocket: true);
-        _lines = new LineReader(_stream, MaxAnswer);
+        _lines = new LineReader(_stream, MaxAnswerBytes);
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ public sealed class ControlClient : IDisposable
                 throw;
             }
 
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+            await Task.Delay(ConnectRetryDelay, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -86,7 +86,7 @@ public sealed class ControlClient : IDisposable
         }
 
         using var stream = new NetworkStream(socket);
-        stream.Write(LineOf(question));
+        stream.Write(ToJsonLine(question));
         // Closing our side makes the node close the connection after its answer.
         socket.Shutdown(SocketShutdown.Send);
         return JsonSerializer.Deserialize(stream, ControlJson.Default.ControlAnswer);
@@ -110,11 +110,11 @@ public sealed class ControlClient : IDisposable
 
     public void Dispose() => _stream.Dispose();
 
-    private static byte[] LineOf(ControlRequest request) =>
+    private static byte[] ToJsonLine(ControlRequest request) =>
         [.. JsonSerializer.SerializeToUtf8Bytes(request, ControlJson.Default.ControlRequest), (byte)'\n'];
 
     private async Task WriteAsync(ControlRequest request, CancellationToken cancellation) =>
-        await _stream.WriteAsync(LineOf(request), cancellation).ConfigureAwait(false);
+        await _stream.WriteAsync(ToJsonLine(request), cancellation).ConfigureAwait(false);
 
     private async Task<ControlAnswer?> ReadAsync(CancellationToken cancellation)
     {

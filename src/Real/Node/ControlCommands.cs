@@ -16,26 +16,26 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class ControlCommands
 {
-    private const int DefaultSeconds = 60;
+    private const int DefaultTimeoutSeconds = 60;
 
     /// <summary>
     /// Changes within this interval are reported together, so that a busy node does not flood its watchers.
     /// </summary>
-    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan CoalescingInterval = TimeSpan.FromMilliseconds(5);
 
-    private static readonly ControlAnswer NotKnown = new(Previewed.NotKnown, Outcome: OperatorOutcome.Unknown);
+    private static readonly ControlAnswer UnknownOutcome = new(Previewed.NotKnown, Outcome: OperatorOutcome.Unknown);
 
     private readonly RealNode _node;
     private readonly NodeEvents _events;
-    private readonly Func<byte[], string, NodeSettings> _read;
+    private readonly Func<byte[], string, NodeSettings> _parseFile;
     private readonly Func<NextConfiguration> _running;
 
     /// <param name="running">The cluster file that the node runs.</param>
-    /// <param name="read">Reads another cluster file.</param>
+    /// <param name="parseFile">Reads another cluster file.</param>
     public ControlCommands(
-        RealNode node, NodeEvents events, Func<NextConfiguration> running, Func<byte[], string, NodeSettings> read)
+        RealNode node, NodeEvents events, Func<NextConfiguration> running, Func<byte[], string, NodeSettings> parseFile)
     {
-        _read = read;
+        _parseFile = parseFile;
         _node = node;
         _running = running;
         _events = events;
@@ -46,12 +46,12 @@ internal sealed class ControlCommands
 
     /// <summary>Serves a connection whose client uses binary frames instead of JSON lines.</summary>
     public Task ServeClientAsync(
-        Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
-        _node.Clients.ServeAsync(client, access, onAsked, stopping);
+        Socket client, ClientAccess? access, Action<ProgramCalls> onRequest, CancellationToken stopping) =>
+        _node.Clients.ServeAsync(client, access, onRequest, stopping);
 
     /// <summary>Executes a request. A verb that begins with "foresee" only previews its effect.</summary>
     /// <param name="caller">The description of the client's user.</param>
-    public Task<ControlAnswer> DoAsync(ControlRequest request, string caller) => request.Do switch
+    public Task<ControlAnswer> ExecuteAsync(ControlRequest request, string caller) => request.Do switch
     {
         "status" => ReportStatusAsync(request),
         "configuration" => Task.FromResult(Send(_running())),
@@ -61,9 +61,9 @@ internal sealed class ControlCommands
             new PreviewAttribute(AttributeName.Ticket(request.Resource ?? "").Key, request.Command)),
         "foresee-loss" => PreviewAsync(new PreviewLoss(request.Node ?? "")),
         "foresee-attribute" => PreviewAsync(new PreviewAttribute(request.Resource ?? "", request.Command)),
-        "foresee-change" or "reloadable" => JudgeChangeAsync(request),
+        "foresee-change" or "reloadable" => PreviewChangeAsync(request),
         "tell" => Task.FromResult(Send(request.Message ?? [], caller)),
-        _ => OperateAsync(request, caller),
+        _ => HandleOperatorCommandAsync(request, caller),
     };
 
     /// <summary>Yields the node's status at once, and again after every change.</summary>
@@ -81,8 +81,8 @@ internal sealed class ControlCommands
             {
                 await changes.Reader.ReadAsync(cancellation).ConfigureAwait(false);
                 var status = await _node.ReadStatusAsync().WaitAsync(cancellation).ConfigureAwait(false);
-                yield return LineStatus.Of(status, _node);
-                await Task.Delay(Gathering, cancellation).ConfigureAwait(false);
+                yield return LegacyStatusTranslator.Translate(status, _node);
+                await Task.Delay(CoalescingInterval, cancellation).ConfigureAwait(false);
             }
         }
         finally
@@ -95,7 +95,7 @@ internal sealed class ControlCommands
     /// Requests a clean stop of this node, which no client can veto. The request never overtakes an earlier lock
     /// release.
     /// </summary>
-    public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
+    public void Leave(TimeSpan timeout) => _node.Pump.PostClientRequest(
         new OperatorCommand(OperatorAction.Leave, _node.Self, Resource: 0) { IsForced = true, Patience = timeout });
 
     /// <summary>Answers with the configuration that the node runs.</summary>
@@ -121,23 +121,23 @@ internal sealed class ControlCommands
     }
 
     /// <summary>Runs or previews an operator's command, such as standby or move.</summary>
-    private Task<ControlAnswer> OperateAsync(ControlRequest request, string caller)
+    private Task<ControlAnswer> HandleOperatorCommandAsync(ControlRequest request, string caller)
     {
-        var isForeseen = request.Do == "foresee";
+        var isPreview = request.Do == "foresee";
         // These two verbs wrap another one, which is in the field Command.
-        var word = isForeseen || request.Do == "for-a-time" ? request.Command : request.Do;
-        if (OperatorActionKind.All.FirstOrDefault(each => each.Word == word) is not { } kind)
+        var verb = isPreview || request.Do == "for-a-time" ? request.Command : request.Do;
+        if (OperatorActionKind.All.FirstOrDefault(each => each.Word == verb) is not { } kind)
         {
-            var words = string.Join(", ", OperatorActionKind.All.Select(each => each.Word));
-            return Refuse($"no '{word}' here, but status, watch, configuration, tell, foresee, {words}");
+            var verbs = string.Join(", ", OperatorActionKind.All.Select(each => each.Word));
+            return Refuse($"no '{verb}' here, but status, watch, configuration, tell, foresee, {verbs}");
         }
 
         // In a typed request these values would mean that the field is absent.
         if (request.Node == "" || request.Lifetime == 0) return Refuse("a node has a name, and a lifetime is not zero");
         var node = request.Node ?? "";
         var id = request.Resource ?? "";
-        if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
-        var timeout = TimeSpan.FromSeconds(request.Seconds ?? DefaultSeconds);
+        if (isPreview) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
+        var timeout = TimeSpan.FromSeconds(request.Seconds ?? DefaultTimeoutSeconds);
         var lifetime = TimeSpan.FromSeconds(request.Lifetime ?? 0);
         // Clients of this protocol expect a move to be permanent.
         var isForced = request.Force || kind.Action == OperatorAction.Move;
@@ -169,7 +169,7 @@ internal sealed class ControlCommands
         {
             OperatorOutcome.Done => new(Steps: [.. parts.SelectMany(part => part.Steps).Select(step => $"{step}")]),
             OperatorOutcome.Refused => new(parts[0].Why),
-            _ => NotKnown,
+            _ => UnknownOutcome,
         };
     }
 
@@ -185,14 +185,14 @@ internal sealed class ControlCommands
     {
         var parts = await _node.Clients.CallAsync<CibPart>(new GetCib()).ConfigureAwait(false);
         byte[] xml = [.. parts.SelectMany(part => part.Xml.Bytes.ToArray())];
-        return xml.Length == 0 ? NotKnown : new ControlAnswer(Cib: Encoding.UTF8.GetString(xml));
+        return xml.Length == 0 ? UnknownOutcome : new ControlAnswer(Cib: Encoding.UTF8.GetString(xml));
     }
 
     /// <summary>Previews a new cluster file: the resources that can reload, or the steps that it would cause.</summary>
-    private async Task<ControlAnswer> JudgeChangeAsync(ControlRequest request)
+    private async Task<ControlAnswer> PreviewChangeAsync(ControlRequest request)
     {
         if (ConfigurationChange.Parse(request.Change ?? "") is not { } parsed
-            || _read(parsed.File, "").Cluster is not { } next)
+            || _parseFile(parsed.File, "").Cluster is not { } next)
             return new ControlAnswer("that is no cluster file");
         if (request.Do == "reloadable")
             return new ControlAnswer(Steps: await _node.FindReloadableAsync(next).ConfigureAwait(false));
@@ -202,9 +202,9 @@ internal sealed class ControlCommands
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
         return await _node.AskAsync(stack =>
         {
-            var changed = stack.Of<IAttributes>().All;
+            var attributes = stack.Of<IAttributes>().All;
             var stopped = request.Stopped ?? [];
-            if (stack.Of<IManager>().Foresee(next, changed, date, stopped) is not { } change) return NotKnown;
+            if (stack.Of<IManager>().Foresee(next, attributes, date, stopped) is not { } change) return UnknownOutcome;
             var steps = change.Before.Select(step => PreviewStep.Of(step, _node.Configuration))
                 .Concat(change.After.Select(step => PreviewStep.Of(step, next)));
             return new ControlAnswer(Steps: [.. steps.Select(step => $"{step}")]);
@@ -218,7 +218,7 @@ internal sealed class ControlCommands
         if (request.Resource is { } id && _node.Configuration.FindGroupWith(id) < 0)
             return new ControlAnswer($"there is no resource or group '{id}'");
         var status = await GetStatusAsync(request.Resource ?? "").ConfigureAwait(false);
-        return new ControlAnswer(Status: LineStatus.Of(status, _node));
+        return new ControlAnswer(Status: LegacyStatusTranslator.Translate(status, _node));
     }
 
     /// <param name="explained">The resource whose placement the status explains; empty for none.</param>

@@ -41,7 +41,7 @@ internal sealed class ControlServer : IDisposable
     /// <summary>How often a stopping node checks for unanswered requests before it gives up.</summary>
     private const int MaxAnswerChecks = 20;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan GroupInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
@@ -52,8 +52,8 @@ internal sealed class ControlServer : IDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<ControlSession> _sessions = [];
     private volatile PeerAccess _access;
-    private int _refusals;
-    private long _quietUntil;
+    private int _pendingRefusals;
+    private long _nextWarningAt;
 
     /// <param name="warn">Receives warnings about refused clients, and about a socket file that was removed.</param>
     public ControlServer(string path, ControlCommands commands, PeerAccess access, Action<string>? warn = null)
@@ -68,15 +68,15 @@ internal sealed class ControlServer : IDisposable
         try
         {
             // The lock on the data directory guarantees that no other process of this node is running.
-            _listener = new UnixListener(path, ModeFor(access), makesFolder: true) { Warn = warn };
+            _listener = new UnixListener(path, ModeFor(access), createsFolder: true) { Warn = warn };
         }
-        catch (Exception fault) when (UnixListener.IsFault(fault))
+        catch (Exception fault) when (UnixListener.IsBindError(fault))
         {
             throw new ConfigurationFault($"{path}: cannot make the control socket: {fault.Message}");
         }
 
         _ = Task.Run(AcceptAsync);
-        _ = FollowGroupsAsync();
+        _ = RetryGroupLookupsAsync();
     }
 
     /// <summary>
@@ -92,7 +92,7 @@ internal sealed class ControlServer : IDisposable
             foreach (var session in _sessions.Where(each => each.Access is not null).ToArray())
             {
                 // Null stands for no rights, and makes the comparison false.
-                var keepsRights = access.Of(session.User) >= session.Access;
+                var keepsRights = access.GetAccess(session.User) >= session.Access;
                 if (!keepsRights) session.Disconnect();
             }
 
@@ -109,14 +109,14 @@ internal sealed class ControlServer : IDisposable
     }
 
     /// <summary>Waits until each client that has asked for something has its answer, for two seconds at most.</summary>
-    public async Task UntilAnsweredAsync()
+    public async Task WaitForAnswersAsync()
     {
         for (var tries = 0; tries < MaxAnswerChecks; tries++)
         {
             lock (_sessions)
                 if (!_sessions.Exists(each => each.IsBusy))
                     return;
-            await Task.Delay(Pause).ConfigureAwait(false);
+            await Task.Delay(RetryDelay).ConfigureAwait(false);
         }
     }
 
@@ -130,33 +130,33 @@ internal sealed class ControlServer : IDisposable
     /// Whether an access level has no room for another client. Beyond the guaranteed number, only administrators are
     /// admitted, and only while the node has room.
     /// </summary>
-    /// <param name="alike">How many clients have these rights.</param>
-    /// <param name="spare">How many more clients the node has room for.</param>
-    internal static bool IsFull(ClientAccess? access, int alike, long spare) =>
-        alike >= MinClientSessions && (spare <= 0 || access != ClientAccess.Administer);
+    /// <param name="sameAccessCount">How many clients have these rights.</param>
+    /// <param name="freeSlots">How many more clients the node has room for.</param>
+    internal static bool IsFull(ClientAccess? access, int sameAccessCount, long freeSlots) =>
+        sameAccessCount >= MinClientSessions && (freeSlots <= 0 || access != ClientAccess.Administer);
 
     private static UnixFileMode ModeFor(PeerAccess access)
     {
-        const UnixFileMode own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead
+        const UnixFileMode ownerAccess = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        const UnixFileMode otherAccess = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead
             | UnixFileMode.OtherWrite;
-        return access.IsForOthers ? own | others : own;
+        return access.AllowsOtherUsers ? ownerAccess | otherAccess : ownerAccess;
     }
 
     /// <summary>
     /// Periodically retries the lookup of unknown user groups, because a directory service may start after the node or
     /// answer late.
     /// </summary>
-    private async Task FollowGroupsAsync()
+    private async Task RetryGroupLookupsAsync()
     {
         while (true)
         {
             await Task.Delay(GroupInterval, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (_stopping.IsCancellationRequested) return;
-            if (_access is not { LacksGroup: true } seen) continue;
-            var next = new PeerAccess(seen.Options);
+            if (_access is not { HasUnknownGroup: true } current) continue;
+            var next = new PeerAccess(current.Options);
             lock (_sessions)
-                if (_access == seen && ApplyAccess(next) is { } why)
+                if (_access == current && ApplyAccess(next) is { } why)
                     _warn?.Invoke(why);
         }
     }
@@ -168,10 +168,10 @@ internal sealed class ControlServer : IDisposable
             try
             {
                 var client = await _listener.AcceptAsync(_stopping.Token).ConfigureAwait(false);
-                var user = PeerAccess.UserOf(client);
+                var user = PeerAccess.GetUser(client);
                 lock (_sessions)
                 {
-                    var session = new ControlSession(client, user, _access.Of(user), _commands, _stopping.Token);
+                    var session = new ControlSession(client, user, _access.GetAccess(user), _commands, _stopping.Token);
                     if (Admit(session, client) is { } why) Refuse(client, why);
                     else _ = Task.Run(() => ServeAsync(session));
                 }
@@ -179,9 +179,10 @@ internal sealed class ControlServer : IDisposable
             catch (SocketException) when (!_stopping.IsCancellationRequested)
             {
                 // Too many open files, or a client that disconnected at once. Neither is a reason to stop accepting.
-                await Task.Delay(Pause).ConfigureAwait(false);
+                await Task.Delay(RetryDelay).ConfigureAwait(false);
             }
-            catch (Exception end) when (end is OperationCanceledException or SocketException or ObjectDisposedException)
+            catch (Exception fault)
+                when (fault is OperationCanceledException or SocketException or ObjectDisposedException)
             {
                 return;
             }
@@ -198,16 +199,16 @@ internal sealed class ControlServer : IDisposable
         if (!DescriptorLimit.HasRoomFor(client, session.Access == ClientAccess.Administer))
             return $"the node has {_sessions.Count} connections, and keeps the rest of its {DescriptorLimit.Current} "
                 + "descriptors for agents and fencing; close connections, or raise LimitNOFILE of its unit";
-        var alike = _sessions.Count(each => each.Access == session.Access);
-        var isFull = IsFull(session.Access, alike, spare: MaxClientSessions - _sessions.Count);
-        var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
-        if (isFull || rivals.Count >= MaxClients)
+        var sameAccessCount = _sessions.Count(each => each.Access == session.Access);
+        var isFull = IsFull(session.Access, sameAccessCount, freeSlots: MaxClientSessions - _sessions.Count);
+        var nonHolders = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
+        if (isFull || nonHolders.Count >= MaxClients)
         {
-            if (rivals.Where(each => !each.IsBusy).MinBy(each => each.LastAsked) is not { } silent)
-                return $"the node has {alike} connections of clients with the same rights, and each holds something "
+            if (nonHolders.Where(each => !each.IsBusy).MinBy(each => each.LastRequestAt) is not { } longestIdle)
+                return $"the node has {sameAccessCount} connections of clients with the same rights, and each holds something "
                     + "or waits for an answer; close some, or try again later";
-            _sessions.Remove(silent);
-            silent.Disconnect();
+            _sessions.Remove(longestIdle);
+            longestIdle.Disconnect();
         }
 
         _sessions.Add(session);
@@ -216,23 +217,23 @@ internal sealed class ControlServer : IDisposable
 
     private void Refuse(Socket client, string why)
     {
-        if (Environment.TickCount64 >= _quietUntil)
+        if (Environment.TickCount64 >= _nextWarningAt)
         {
-            _quietUntil = Environment.TickCount64 + (long)WarningInterval.TotalMilliseconds;
+            _nextWarningAt = Environment.TickCount64 + (long)WarningInterval.TotalMilliseconds;
             _warn?.Invoke($"refused a client ({PeerAccess.Describe(client)}): {why}");
         }
 
-        if (Volatile.Read(ref _refusals) >= MaxRefusals)
+        if (Volatile.Read(ref _pendingRefusals) >= MaxRefusals)
         {
             client.Dispose();
             return;
         }
 
-        Interlocked.Increment(ref _refusals);
+        Interlocked.Increment(ref _pendingRefusals);
         _ = Task.Run(async () =>
         {
             await Refusal.SendAsync(client, why).ConfigureAwait(false);
-            Interlocked.Decrement(ref _refusals);
+            Interlocked.Decrement(ref _pendingRefusals);
         });
     }
 

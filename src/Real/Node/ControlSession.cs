@@ -22,7 +22,7 @@ internal sealed class ControlSession(
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private readonly CancellationTokenSource _ending = new();
+    private readonly CancellationTokenSource _sessionEnd = new();
     private ProgramCalls? _calls;
 
     public PeerUser User => user;
@@ -33,7 +33,7 @@ internal sealed class ControlSession(
     public bool IsHolding => _calls?.IsHolding == true;
 
     /// <summary>When the client last asked for something, in milliseconds of this machine's clock.</summary>
-    public long LastAsked { get; private set; } = Environment.TickCount64;
+    public long LastRequestAt { get; private set; } = Environment.TickCount64;
 
     /// <summary>Whether the client is waiting for an answer, and so must not be evicted.</summary>
     public bool IsBusy { get; private set; }
@@ -43,11 +43,11 @@ internal sealed class ControlSession(
     {
         try
         {
-            await using var stops = stopping.Register(_ending.Cancel);
+            await using var stopRegistration = stopping.Register(_sessionEnd.Cancel);
             await using var stream = new NetworkStream(client, ownsSocket: true);
-            if (await TalksInFramesAsync().ConfigureAwait(false))
+            if (await UsesBinaryFramesAsync().ConfigureAwait(false))
             {
-                await commands.ServeClientAsync(client, access, OnAsked, _ending.Token).ConfigureAwait(false);
+                await commands.ServeClientAsync(client, access, OnRequest, _sessionEnd.Token).ConfigureAwait(false);
                 return;
             }
 
@@ -55,8 +55,8 @@ internal sealed class ControlSession(
             while (await ReadAsync(lines).ConfigureAwait(false) is { } line)
                 await HandleAsync(stream, Parse(line)).ConfigureAwait(false);
         }
-        catch (Exception end) when (
-            end is IOException or SocketException or OperationCanceledException or ObjectDisposedException
+        catch (Exception fault) when (
+            fault is IOException or SocketException or OperationCanceledException or ObjectDisposedException
                 or TimeoutException)
         {
             // The client disconnected, was evicted, was idle for too long, or sent too long a line.
@@ -66,16 +66,16 @@ internal sealed class ControlSession(
     public void Disconnect()
     {
         client.Dispose();
-        _ = _ending.CancelAsync();
+        _ = _sessionEnd.CancelAsync();
     }
 
     /// <summary>
     /// Detects the protocol from the first byte: a frame's length begins with a zero byte, and a line of text never
     /// does.
     /// </summary>
-    private async Task<bool> TalksInFramesAsync()
+    private async Task<bool> UsesBinaryFramesAsync()
     {
-        using var watched = commands.Watch(client, _ending.Token);
+        using var watched = commands.Watch(client, _sessionEnd.Token);
         var readable = watched.WhenReadableAsync().WaitAsync(Timeout);
         // The wait completes on the node's thread, which must not be used to serve JSON lines. So first wait without
         // throwing, and then await the completed task again to move to the thread pool and throw any exception.
@@ -87,15 +87,15 @@ internal sealed class ControlSession(
         return client.Receive(first, SocketFlags.Peek) == 1 && first[0] == 0;
     }
 
-    private void OnAsked(ProgramCalls? calls)
+    private void OnRequest(ProgramCalls? calls)
     {
         _calls = calls;
-        LastAsked = Environment.TickCount64;
+        LastRequestAt = Environment.TickCount64;
     }
 
     private async Task HandleAsync(Stream stream, ControlRequest? request)
     {
-        OnAsked(calls: null);
+        OnRequest(calls: null);
         var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
         var isAllowed = access >= needed; // False for a user without rights (null).
         if (!isAllowed)
@@ -115,7 +115,7 @@ internal sealed class ControlSession(
         IsBusy = true;
         var answer = request is null
             ? new ControlAnswer("not a request: one JSON object a line, with 'do'")
-            : await commands.DoAsync(request, PeerAccess.Describe(client)).ConfigureAwait(false);
+            : await commands.ExecuteAsync(request, PeerAccess.Describe(client)).ConfigureAwait(false);
         await AnswerAsync(stream, answer).ConfigureAwait(false);
         IsBusy = false;
     }

@@ -13,7 +13,7 @@ internal sealed class DataDirectory : IDisposable
     private const int QuotaExceeded = 122;
 
     // The directories that stay locked until the process ends, by path.
-    private static readonly Dictionary<string, DataDirectory> Kept = [];
+    private static readonly Dictionary<string, DataDirectory> LockedDirectories = [];
 
     private readonly FileStream _lock;
 
@@ -35,7 +35,7 @@ internal sealed class DataDirectory : IDisposable
             // A disk may recover, so report it as a StoreFault. After a ConfigurationFault, systemd does not restart.
             if (fault is IOException { HResult: InputOutputError or NoSpace or ReadOnlyFileSystem or QuotaExceeded })
                 throw new StoreFault($"{path}: cannot be written ({fault.Message}); fix its disk, or free some space");
-            throw new ConfigurationFault($"{path}: {Holder(lockFile, owner, fault) ?? fault.Message}");
+            throw new ConfigurationFault($"{path}: {ExplainLockFailure(lockFile, owner, fault) ?? fault.Message}");
         }
 
         try
@@ -54,19 +54,19 @@ internal sealed class DataDirectory : IDisposable
 
     public string Location { get; }
 
-    public static string DefaultOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
+    public static string DefaultPathOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
 
     /// <summary>
     /// Locks a directory until the process ends. A thread that hangs in a write may outlast every incarnation, and the
     /// kernel releases the lock only after the last thread has ended.
     /// </summary>
-    public static DataDirectory Keep(string path)
+    public static DataDirectory LockUntilExit(string path)
     {
-        lock (Kept)
+        lock (LockedDirectories)
         {
-            if (Kept.TryGetValue(path, out var kept)) return kept;
+            if (LockedDirectories.TryGetValue(path, out var existing)) return existing;
             var directory = new DataDirectory(path);
-            Kept[path] = directory;
+            LockedDirectories[path] = directory;
             return directory;
         }
     }
@@ -74,7 +74,7 @@ internal sealed class DataDirectory : IDisposable
     public void Dispose() => _lock.Dispose();
 
     /// <summary>Explains why the lock file could not be opened; null if the cause is not known.</summary>
-    private static string? Holder(string lockFile, string owner, Exception fault)
+    private static string? ExplainLockFailure(string lockFile, string owner, Exception fault)
     {
         if (Directory.Exists(lockFile)) return $"{lockFile} is a folder; move it away";
         if (!File.Exists(lockFile) || fault is not IOException) return null;

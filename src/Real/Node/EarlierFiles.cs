@@ -14,17 +14,17 @@ internal sealed class EarlierFiles(string dataDirectory)
     /// How many of the oldest digests are always kept. The file from the installation is the most likely to be put
     /// back.
     /// </summary>
-    private const int KeptFirst = 24;
+    private const int OldestToKeep = 24;
 
-    private const int KeptLast = 1000;
+    private const int NewestToKeep = 1000;
 
     private const int DigestBytes = 16;
 
     private readonly string _path = Path.Combine(dataDirectory, "earlier-configurations");
 
     /// <summary>Whether two files are equal, apart from comment lines, empty lines and trailing white space.</summary>
-    public static bool AreAlike(ReadOnlySpan<byte> one, ReadOnlySpan<byte> other) =>
-        one.SequenceEqual(other) || DigestOf(one) == DigestOf(other);
+    public static bool AreEquivalent(ReadOnlySpan<byte> first, ReadOnlySpan<byte> second) =>
+        first.SequenceEqual(second) || DigestOf(first) == DigestOf(second);
 
     public bool Contains(ReadOnlySpan<byte> content) => Read().Contains(DigestOf(content));
 
@@ -33,8 +33,8 @@ internal sealed class EarlierFiles(string dataDirectory)
         var known = Read();
         string[] all = [.. known.Union(contents.Select(each => DigestOf(each)))];
         if (all.SequenceEqual(known)) return;
-        var kept = all.Take(KeptFirst).Union(all.TakeLast(KeptLast));
-        DurableFile.Replace(_path, Encoding.UTF8.GetBytes(string.Join('\n', kept)));
+        var retained = all.Take(OldestToKeep).Union(all.TakeLast(NewestToKeep));
+        DurableFile.Replace(_path, Encoding.UTF8.GetBytes(string.Join('\n', retained)));
     }
 
     public void Clear() => DurableFile.Delete(_path);

@@ -18,22 +18,22 @@ internal static class KeyEnvelope
 
     public static byte[] Seal(byte[] secret, ReadOnlySpan<byte> publicKey)
     {
-        using var own = CreatePair();
-        using var cipher = CipherOf(own, publicKey, out _);
+        using var ownPair = CreatePair();
+        using var cipher = DeriveCipher(ownPair, publicKey, out _);
         var tag = new byte[TagLength];
         var encrypted = new byte[secret.Length];
         cipher.Encrypt(Nonce, secret, encrypted, tag);
-        return [.. own.ExportSubjectPublicKeyInfo(), .. tag, .. encrypted];
+        return [.. ownPair.ExportSubjectPublicKeyInfo(), .. tag, .. encrypted];
     }
 
     /// <summary>Decrypts an envelope. Returns null if it is damaged, or was made for another key pair.</summary>
-    public static byte[]? TryOpen(ReadOnlySpan<byte> envelope, ECDiffieHellman own)
+    public static byte[]? TryOpen(ReadOnlySpan<byte> envelope, ECDiffieHellman ownPair)
     {
         try
         {
-            using var cipher = CipherOf(own, envelope, out var used);
+            using var cipher = DeriveCipher(ownPair, envelope, out var keyLength);
             var secret = new byte[ClusterKey.MinBytes];
-            cipher.Decrypt(Nonce, envelope[(used + TagLength)..], envelope.Slice(used, TagLength), secret);
+            cipher.Decrypt(Nonce, envelope[(keyLength + TagLength)..], envelope.Slice(keyLength, TagLength), secret);
             return secret;
         }
         catch (Exception fault) when (fault is CryptographicException or ArgumentException)
@@ -44,12 +44,12 @@ internal static class KeyEnvelope
 
     /// <summary>Derives the cipher that both sides share.</summary>
     /// <param name="publicKey">Begins with the other side's public key.</param>
-    /// <param name="used">The length of that public key.</param>
-    private static AesGcm CipherOf(ECDiffieHellman own, ReadOnlySpan<byte> publicKey, out int used)
+    /// <param name="keyLength">The length of that public key.</param>
+    private static AesGcm DeriveCipher(ECDiffieHellman ownPair, ReadOnlySpan<byte> publicKey, out int keyLength)
     {
         using var peer = ECDiffieHellman.Create();
-        peer.ImportSubjectPublicKeyInfo(publicKey, out used);
-        using var theirs = peer.PublicKey;
-        return new AesGcm(own.DeriveKeyFromHash(theirs, HashAlgorithmName.SHA256), TagLength);
+        peer.ImportSubjectPublicKeyInfo(publicKey, out keyLength);
+        using var peerKey = peer.PublicKey;
+        return new AesGcm(ownPair.DeriveKeyFromHash(peerKey, HashAlgorithmName.SHA256), TagLength);
     }
 }

@@ -11,15 +11,15 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     private readonly string _folder = Path.GetDirectoryName(Path.GetFullPath(clusterFile)) ?? "/";
 
     // The ephemeral key pair with which this node receives the new key; null outside a rotation.
-    private ECDiffieHellman? _pair;
+    private ECDiffieHellman? _ephemeralPair;
 
     /// <summary>
     /// Returns a file name for a new key, in the directory of the current one. The random part keeps concurrent
     /// rotations apart. Only the change that directly follows the given revision can introduce the key, so a later
     /// revision that does not use it proves that it is a leftover.
     /// </summary>
-    public static string NameOfNext(string present, string cluster, ulong revision) => Path.Combine(
-        Path.GetDirectoryName(present) ?? "",
+    public static string NewKeyFileName(string currentKeyFile, string cluster, ulong revision) => Path.Combine(
+        Path.GetDirectoryName(currentKeyFile) ?? "",
         $"{cluster}.{revision}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.key");
 
     /// <summary>Generates a new secret, and encrypts it for each receiving node.</summary>
@@ -27,23 +27,23 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     {
         var secret = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
         return new KeyMade(
-            call.Id, NameOfNext(call.Present, cluster, call.Revision),
+            call.Id, NewKeyFileName(call.Present, cluster, call.Revision),
             [.. call.Receivers.Select(each => new Payload(KeyEnvelope.Seal(secret, each.Bytes.Span)))]);
     }
 
     /// <summary>
     /// Runs one step of a rotation: returns this node's public key, stores the new key, or deletes unused keys.
     /// </summary>
-    /// <param name="used">The key files that the node runs with, the current one first.</param>
-    public KeyResult Run(KeyStep step, string[] used)
+    /// <param name="filesInUse">The key files that the node runs with, the current one first.</param>
+    public KeyResult Run(KeyStep step, string[] filesInUse)
     {
         if (step.Action == KeyAction.Inspect)
         {
-            _pair ??= KeyEnvelope.CreatePair();
-            return new KeyResult(Error: "", Arbiters: [], new Payload(_pair.ExportSubjectPublicKeyInfo()));
+            _ephemeralPair ??= KeyEnvelope.CreatePair();
+            return new KeyResult(Error: "", Arbiters: [], new Payload(_ephemeralPair.ExportSubjectPublicKeyInfo()));
         }
 
-        var error = step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]);
+        var error = step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. filesInUse.Select(PathOf)]);
         return new KeyResult(error, Arbiters: []);
     }
 
@@ -54,7 +54,7 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     /// <returns>Why the key could not be stored; empty on success.</returns>
     private string Store(KeyStep step)
     {
-        if (_pair is null || KeyEnvelope.TryOpen(step.Envelope.Bytes.Span, _pair) is not { } secret)
+        if (_ephemeralPair is null || KeyEnvelope.TryOpen(step.Envelope.Bytes.Span, _ephemeralPair) is not { } secret)
             return "it has restarted, or finished another rotation";
         var path = PathOf(step.File);
         if (File.Exists(path) && !File.ReadAllBytes(path).SequenceEqual(secret)) return $"{path} holds another key";
@@ -63,18 +63,18 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     }
 
     /// <summary>Deletes the step's key file and the leftovers of earlier rotations, unless they are in use.</summary>
-    private string Delete(KeyStep step, string[] used)
+    private string Delete(KeyStep step, string[] filesInUse)
     {
-        _pair?.Dispose();
-        _pair = null;
-        var kept = Array.ConvertAll(used, File.ReadAllBytes);
-        var leftOver = Directory.GetFiles(Path.GetDirectoryName(used[0]) ?? "/", $"{cluster}.*.key")
+        _ephemeralPair?.Dispose();
+        _ephemeralPair = null;
+        var keysInUse = Array.ConvertAll(filesInUse, File.ReadAllBytes);
+        var leftOver = Directory.GetFiles(Path.GetDirectoryName(filesInUse[0]) ?? "/", $"{cluster}.*.key")
             .Where(path => IsFromEarlierRotation(path, step));
         // Compare by content, because links can give a key that is in use any number of names.
         foreach (var path in leftOver.Append(PathOf(step.File)).Where(File.Exists))
         {
             var content = File.ReadAllBytes(path);
-            var isInUse = kept.Any(key => key.SequenceEqual(content));
+            var isInUse = keysInUse.Any(key => key.SequenceEqual(content));
             if (!isInUse) DurableFile.Delete(path);
         }
 

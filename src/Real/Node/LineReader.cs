@@ -15,7 +15,7 @@ internal sealed class LineReader(Stream stream, int maxLine)
         while (true)
         {
             var end = _buffer.AsSpan(_searched, _length - _searched).IndexOf((byte)'\n');
-            if (end >= 0) return Take(_searched + end);
+            if (end >= 0) return ExtractLine(_searched + end);
             _searched = _length;
             if (_length == maxLine) throw new IOException($"a line of more than {maxLine} bytes");
             if (_length == _buffer.Length) Array.Resize(ref _buffer, Math.Min(maxLine, 2 * _length));
@@ -25,7 +25,7 @@ internal sealed class LineReader(Stream stream, int maxLine)
         }
     }
 
-    private byte[] Take(int end)
+    private byte[] ExtractLine(int end)
     {
         var line = _buffer[..end];
         _length -= end + 1;

@@ -15,7 +15,7 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
     /// <summary>
     /// The disk reserve that must be restored before the next incarnation starts, or null to start at once.
     /// </summary>
-    public StoreReserve? Awaited { get; init; }
+    public StoreReserve? AwaitedReserve { get; init; }
 
     /// <summary>Whether the ended incarnation ran the revision without having written it to disk.</summary>
     public bool IsUnwritten { get; init; }
@@ -34,7 +34,7 @@ internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 /// and cluster file port, starts it, and waits until it leaves, fails or must restart.
 /// </summary>
 internal sealed class NodeIncarnation(
-    NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
+    NodeProcessOptions options, Func<byte[], string, NodeSettings> parseFile, Stream logStream, StopSignals signals)
 {
     /// <summary>
     /// How long to wait for a write of the cluster file that is in progress when the incarnation ends.
@@ -51,7 +51,7 @@ internal sealed class NodeIncarnation(
     private ulong _refusedUpTo;
 
     /// <summary>How the previous incarnation in this process ended.</summary>
-    public IncarnationEnd Last { get; init; }
+    public IncarnationEnd PreviousEnd { get; init; }
 
     /// <inheritdoc cref="NodePump.Guard"/>
     public PriorityGuard? Guard { get; init; }
@@ -74,9 +74,11 @@ internal sealed class NodeIncarnation(
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
         if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
         var name = configuration.NameOf(self);
-        var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.DefaultOf(configuration.Name, name));
+        var data =
+            DataDirectory.LockUntilExit(options.DataDirectory ?? DataDirectory.DefaultPathOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
-        if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new IncarnationEnd(Code: 0, kept);
+        if (agreed is null && files.FindReplacementFor(file) is { } replacement)
+            return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
         configuration = configuration with { Agreed = agreed ?? RevisionOf(file, files) };
         var unfencing = new UnfencingAgents(data.Location);
@@ -85,44 +87,46 @@ internal sealed class NodeIncarnation(
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);
-        if (!await wait.UntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self)).ConfigureAwait(false))
+        if (!await wait.WaitUntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self))
+            .ConfigureAwait(false))
             return default;
-        var place = PlaceOf(name, data, hosts.EndPointsOf(configuration, self), key) with { Hosts = hosts };
-        using var node = new RealNode(configuration, self, place, events);
+        var nodeOptions =
+            CreateNodeOptions(name, data, hosts.EndPointsOf(configuration, self), key) with { Hosts = hosts };
+        using var node = new RealNode(configuration, self, nodeOptions, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
-        var port = new ClusterFilePort(options, read, node, files, hosts, log, (file, settings));
+        var port = new ClusterFilePort(options, parseFile, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
-        var commands = new ControlCommands(node, events, () => port.Shown, read);
+        var commands = new ControlCommands(node, events, () => port.ReportedConfiguration, parseFile);
         node.Clients.WriteCib = options.WriteCib;
         node.Clients.WriteConfiguredCib = options.WriteConfiguredCib;
         using var control = new ControlServer(
-            place.Socket, commands, RulesOf(settings.Access, log), why => log.Warning("clients", why));
-        Listen(node, events, port, log);
-        FollowFenceAgents(node, port, unfencing, log);
+            nodeOptions.Socket, commands, CreateAccessRules(settings.Access, log), why => log.Warning("clients", why));
+        SubscribeToEvents(node, events, port, log);
+        WatchFenceAgents(node, port, unfencing, log);
         port.Installed += access =>
         {
-            if (control.ApplyAccess(RulesOf(access, log)) is { } why) log.Error("config", why);
+            if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
         };
         if (agreed is { Text: not "" })
         {
-            port.Keep(new NextConfiguration(file, agreed), Last.IsUnwritten);
+            port.Persist(new NextConfiguration(file, agreed), PreviousEnd.IsUnwritten);
             events.ExpectDifferences();
         }
 
         node.Start();
         _ = port.FollowHostNamesAsync();
         _ = Task.Run(port.WatchFileAsync);
-        signals.Follow(count => OnStopSignal(count, log, commands));
-        var own = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
-        log.Notice("start", $"node {name} of cluster {configuration.Name} at {own}, data in {data.Location}");
-        SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
+        signals.SetHandler(count => OnStopSignal(count, log, commands));
+        var ownAddresses = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
+        log.Notice("start", $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {data.Location}");
+        SystemdNotifier.NotifyReady($"node {name} of cluster {configuration.Name}");
         ReportFaults(node, log);
         var incarnationEnd = await _ended.Task.ConfigureAwait(false);
-        signals.Follow(heard: null);
+        signals.SetHandler(handler: null);
         var end = await StopFilesAsync(incarnationEnd, port, log).ConfigureAwait(false);
-        if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
-        return end with { Awaited = _departure is { AwaitsSpace: true } ? node.Reserve : null };
+        if (_departure is { } departure) await FinishLeavingAsync(departure, node, control).ConfigureAwait(false);
+        return end with { AwaitedReserve = _departure is { AwaitsSpace: true } ? node.Reserve : null };
     }
 
     /// <summary>
@@ -136,7 +140,7 @@ internal sealed class NodeIncarnation(
         if (stopped.IsCompleted)
             return end ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
-        if (end is { Next: null } last) return last;
+        if (end is { Next: null } exit) return exit;
         return new IncarnationEnd(NodeExitCode.Store, Next: null);
     }
 
@@ -146,67 +150,68 @@ internal sealed class NodeIncarnation(
     /// </summary>
     private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
     {
-        var agreed = files.Read(file);
+        var agreed = files.FindRevision(file);
         var wasEdited = agreed is { Number: > 0, Text: "" };
         if (!wasEdited || files.Committed is not { } committed) return agreed;
-        if (read(committed.File, options.ConfigPath).Cluster is not { } cluster) return agreed;
+        if (parseFile(committed.File, options.ConfigPath).Cluster is not { } cluster) return agreed;
         return agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) };
     }
 
-    private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
+    private RealNodePlace CreateNodeOptions(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
         new(data.Location, endPoints, key)
         {
             Socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock"),
             AgentRoot = options.AgentRoot,
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
-            Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
+            ProtocolLevels = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
             Evidence = new RevisionFile(options.ConfigPath).Evidence,
-            RefusedUpTo = Last.RefusedUpTo,
+            RefusedUpTo = PreviousEnd.RefusedUpTo,
             DiskProgram = DiskProcess.Program,
             Guard = Guard,
         };
 
-    private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>
+    private static PeerAccess CreateAccessRules(AccessOptions access, NodeLog log) =>
         new(access, fault => log.Error("config", fault));
 
     private void LogStart(RealNode node, NodeLog log)
     {
         foreach (var line in node.Migration.Report) log.Notice("store", line);
         if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
-        if (node.EndedLeftovers > 0)
-            log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
+        if (node.KilledLeftoverAgents > 0)
+            log.Notice(
+                "start", $"killed {node.KilledLeftoverAgents} agents that the last process of this node left running");
         var level = options.MaxProtocolLevel;
         if (level < ProtocolLevel.Newest)
             log.Notice("start", $"--max-protocol-level limits this node to level {level}; omit it for a newer level");
     }
 
     /// <summary>Subscribes to the events that end this incarnation, and starts the checks of its files.</summary>
-    private void Listen(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
+    private void SubscribeToEvents(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
     {
         events.Left += departure =>
         {
             _departure = departure;
             _ended.TrySetResult(departure.Restarts ? null : new IncarnationEnd(NodeExitCode.Left, Next: null));
         };
-        events.Overruled += over =>
+        events.IncarnationEnded += reason =>
         {
-            if (over is IncarnationRefused refused) _refusedUpTo = Math.Max(_refusedUpTo, refused.Last);
-            if (over is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
+            if (reason is IncarnationRefused refused) _refusedUpTo = Math.Max(_refusedUpTo, refused.Last);
+            if (reason is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
         // A file that is no revision has no author, and its time is that of its last edit.
-        var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
-        node.LastChange = revision => ConfigurationChange.HeaderOf(revision.Text) is var (at, by)
+        var editedAt = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
+        node.LastChange = revision => ConfigurationChange.ParseHeader(revision.Text) is var (at, by)
             ? (at.ToUnixTimeSeconds(), by)
-            : (Math.Max(0, edited), "");
+            : (Math.Max(0, editedAt), "");
         _ = Task.Run(() => WatchSecretsAsync(node, log));
         port.Installed += _ => ReportFaults(node, log);
-        port.RestartDue += next => _ended.TrySetResult(new IncarnationEnd(Code: 0, next));
+        port.RestartRequested += next => _ended.TrySetResult(new IncarnationEnd(Code: 0, next));
         node.Ended += (why, reason) =>
         {
             log.Error("end", reason);
-            End(why == NodeEnd.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
+            End(why == NodeEndReason.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
         };
     }
 
@@ -214,10 +219,10 @@ internal sealed class NodeIncarnation(
     /// Saves which fence agents need unfencing, now and after each revision. It also keeps asking the agents, and
     /// restarts the node if one turns out to need unfencing after all.
     /// </summary>
-    private void FollowFenceAgents(RealNode node, ClusterFilePort port, UnfencingAgents unfencing, NodeLog log)
+    private void WatchFenceAgents(RealNode node, ClusterFilePort port, UnfencingAgents unfencing, NodeLog log)
     {
-        Remember(node.Configuration);
-        port.Installed += _ => Remember(port.Cluster);
+        SaveUnfencingAgents(node.Configuration);
+        port.Installed += _ => SaveUnfencingAgents(port.Cluster);
         _ = Task.Run(async () =>
         {
             for (var retries = 0L; ; retries++)
@@ -230,16 +235,16 @@ internal sealed class NodeIncarnation(
             }
         });
 
-        void Remember(ClusterConfiguration running)
+        void SaveUnfencingAgents(ClusterConfiguration running)
         {
-            using var loan = node.Reserve.LendForFiles();
+            using var loan = node.Reserve.LendForConfigurationFiles();
             if (unfencing.Save(running) is { } why) log.Error("agents", why);
         }
     }
 
     private void ReportFaults(RealNode node, NodeLog log)
     {
-        foreach (var missing in node.Missing) log.Error("agents", missing);
+        foreach (var missing in node.MissingAgents) log.Error("agents", missing);
         _ = Task.Run(() => CheckParametersAsync(node, log));
     }
 
@@ -251,7 +256,7 @@ internal sealed class NodeIncarnation(
     {
         while (!_ended.Task.IsCompleted)
         {
-            var found = SecretCheck.Of(node.Configuration, options.ConfigPath);
+            var found = SecretCheck.Run(node.Configuration, options.ConfigPath);
             foreach (var fault in found.Unusable.Except(node.Secrets.Unusable)) log.Error("agents", fault);
             foreach (var fault in found.Exposed.Except(node.Secrets.Exposed)) log.Warning("config", fault);
             node.Secrets = found;
@@ -261,14 +266,14 @@ internal sealed class NodeIncarnation(
 
     private async Task CheckParametersAsync(RealNode node, NodeLog log)
     {
-        var doubts = new List<string>();
-        var faults = await node.CheckParametersAsync(doubts.Add).ConfigureAwait(false);
+        var warnings = new List<string>();
+        var faults = await node.CheckParametersAsync(warnings.Add).ConfigureAwait(false);
         if (_ended.Task.IsCompleted) return;
-        foreach (var doubt in doubts) log.Notice("agents", doubt);
+        foreach (var warning in warnings) log.Notice("agents", warning);
         foreach (var fault in faults) log.Warning("agents", fault);
     }
 
-    private static async Task PartAsync(Departing departure, RealNode node, ControlServer control)
+    private static async Task FinishLeavingAsync(Departing departure, RealNode node, ControlServer control)
     {
         if (departure.EndsBoot) node.ForgetBoot();
 
@@ -277,7 +282,7 @@ internal sealed class NodeIncarnation(
 
         // The leave command may have come from a client of this node. On a busy machine its answer takes longer to
         // send.
-        await control.UntilAnsweredAsync().ConfigureAwait(false);
+        await control.WaitForAnswersAsync().ConfigureAwait(false);
     }
 
     private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
@@ -285,14 +290,14 @@ internal sealed class NodeIncarnation(
     /// <summary>The first signal starts a clean stop, and a further one ends the node at once.</summary>
     private void OnStopSignal(int count, NodeLog log, ControlCommands commands)
     {
-        if (count == 1) Stop(log, commands);
-        else GiveUp(log);
+        if (count == 1) StopCleanly(log, commands);
+        else StopImmediately(log);
     }
 
-    private void Stop(NodeLog log, ControlCommands commands)
+    private void StopCleanly(NodeLog log, ControlCommands commands)
     {
         log.Notice("stop", "asked to stop: moving managed resources away and leaving the cluster");
-        SystemdNotifier.Stopping();
+        SystemdNotifier.NotifyStopping();
         commands.Leave(options.StopTimeout);
         _ = Task.Delay(options.StopTimeout).ContinueWith(
             _ =>
@@ -303,7 +308,7 @@ internal sealed class NodeIncarnation(
             TaskScheduler.Default);
     }
 
-    private void GiveUp(NodeLog log)
+    private void StopImmediately(NodeLog log)
     {
         log.Error("stop", "asked to stop again: ending at once; the others will fence this node");
         End(NodeExitCode.NotLeft);

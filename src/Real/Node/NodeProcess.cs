@@ -14,7 +14,7 @@ public static class NodeProcess
     /// The minimum size of the thread pool. A hung file operation blocks a thread of the pool, which also runs timers
     /// and sockets. Below this number the pool adds threads at once, and above it only two per second.
     /// </summary>
-    private const int ReadyThreads = 16;
+    private const int MinPoolThreads = 16;
 
     /// <summary>Runs until the node has left the cluster, or cannot go on. Returns the exit code.</summary>
     /// <param name="read">Parses a cluster file, given its bytes and the name to use for it in remarks.</param>
@@ -24,74 +24,76 @@ public static class NodeProcess
     {
         Scheduling.Disabled = !options.Realtime;
         options = options.WithFullPaths();
-        using var early = new NodeLog(log, options.LogFormat, options.Node ?? "-");
-        if (Processors.Refusal is { } refusal)
+        using var startupLog = new NodeLog(log, options.LogFormat, options.Node ?? "-");
+        if (Processors.UnsupportedReason is { } refusal)
         {
-            early.Error("start", refusal);
+            startupLog.Error("start", refusal);
             return NodeExitCode.BadConfiguration;
         }
 
         using var signals = new StopSignals();
-        Prepare(options, early);
-        using var guard = options.Realtime ? StartGuard(early) : null;
+        PrepareProcess(options, startupLog);
+        using var guard = options.Realtime ? StartGuard(startupLog) : null;
         try
         {
             var file = ReadFile(options.ConfigPath);
             var end = default(IncarnationEnd);
             var hasRun = false;
             var agreed = default(AgreedText);
-            var last = default(byte[]);
+            var fallbackFile = default(byte[]);
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
-                Report(settings.Remarks, early);
+                LogRemarks(settings.Remarks, startupLog);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var incarnation = new NodeIncarnation(options, read, log, signals) { Last = end, Guard = guard };
+                var incarnation = new NodeIncarnation(options, read, log, signals) { PreviousEnd = end, Guard = guard };
                 // A member whose new address is missing must not wait for it, because its resources are still running.
-                var hasFallback = hasRun && last is not null
-                    && !HaveSameAddresses(read(last, options.ConfigPath), settings);
-                var wait = new AddressWait(early, signals.Asked) { HasFallback = hasFallback };
+                var hasFallback = hasRun && fallbackFile is not null
+                    && !HaveSameAddresses(read(fallbackFile, options.ConfigPath), settings);
+                var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
                 try
                 {
                     end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
                     hasRun |= incarnation.HasStarted;
                     if (end.Next is not { } next) return end.Code;
-                    if (end.Awaited is { } reserve && !await AwaitSpaceAsync(reserve, signals.Asked, early))
+                    if (end.AwaitedReserve is { } reserve
+                        && !await AwaitSpaceAsync(reserve, signals.StopRequested, startupLog))
                         return NodeExitCode.Left;
                     file = next.File;
                     agreed = next.Agreed;
-                    last = next.Fallback;
+                    fallbackFile = next.Fallback;
                 }
-                catch (ConfigurationFault fault) when (last is not null && agreed is not null)
+                catch (ConfigurationFault fault) when (fallbackFile is not null && agreed is not null)
                 {
                     // Go back to the previous file. The resources still run, so a node that exited here would be
                     // fenced, and the same could happen to every node.
-                    early.Error("config", $"this node cannot run change {agreed.Number} of the configuration, and " +
+                    startupLog.Error(
+                        "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
                         $"goes on with the last one: {fault.Message}");
-                    file = last;
+                    file = fallbackFile;
                     agreed = agreed with { Text = "" };
-                    last = null;
+                    fallbackFile = null;
                 }
             }
         }
         catch (ConfigurationFault fault)
         {
-            early.Error("start", fault.Message);
+            startupLog.Error("start", fault.Message);
             return NodeExitCode.BadConfiguration;
         }
         catch (Exception fault) when (fault is StoreFault or IOException or UnauthorizedAccessException)
         {
-            early.Error("store", fault.Message);
+            startupLog.Error("store", fault.Message);
             return NodeExitCode.Store;
         }
     }
 
-    private static void Prepare(NodeProcessOptions options, NodeLog log)
+    private static void PrepareProcess(NodeProcessOptions options, NodeLog log)
     {
         ThreadPool.GetMinThreads(out var workers, out var ports);
-        ThreadPool.SetMinThreads(Math.Max(workers, ReadyThreads), ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, MinPoolThreads), ports);
         DescriptorLimit.Raise();
-        Accounts.SpareHomeLookup();
+        Accounts.EnsureHomeVariable();
         if (options.Realtime && MemoryLock.Lock() is { } why)
             log.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
     }
@@ -110,8 +112,8 @@ public static class NodeProcess
             return null;
         }
 
-        void Warn(string what) =>
-            log.Warning("start", $"ocf-priority {what}, so until Ocf restarts an overload can get this node fenced");
+        void Warn(string problem) =>
+            log.Warning("start", $"ocf-priority {problem}, so until Ocf restarts an overload can get this node fenced");
     }
 
     private static bool HaveSameAddresses(NodeSettings first, NodeSettings second) =>
@@ -145,7 +147,7 @@ public static class NodeProcess
         }
     }
 
-    private static void Report(IReadOnlyList<SettingsRemark> remarks, NodeLog log)
+    private static void LogRemarks(IReadOnlyList<SettingsRemark> remarks, NodeLog log)
     {
         foreach (var remark in remarks)
         {

@@ -49,8 +49,8 @@ public sealed record NodeProcessOptions(
     /// </summary>
     public NodeProcessOptions WithFullPaths() => this with
     {
-        DataDirectory = Full(DataDirectory),
-        ControlSocket = Full(ControlSocket),
+        DataDirectory = FullPathOrNull(DataDirectory),
+        ControlSocket = FullPathOrNull(ControlSocket),
         AgentRoot = Path.GetFullPath(AgentRoot),
         FenceAgentFolder = Path.GetFullPath(FenceAgentFolder),
     };
@@ -60,7 +60,7 @@ public sealed record NodeProcessOptions(
     /// </summary>
     internal ClusterKey LoadKey(NodeSettings settings, ClusterConfiguration configuration)
     {
-        ClusterKey Load(string file) => ClusterKey.Load(PathOf(file), configuration.Name);
+        ClusterKey Load(string file) => ClusterKey.Load(KeyPathOf(file), configuration.Name);
         var key = Load(settings.KeyFile);
         return settings.FormerKeyFile == "" ? key : key with { Former = Load(settings.FormerKeyFile) };
     }
@@ -71,13 +71,14 @@ public sealed record NodeProcessOptions(
     /// </summary>
     internal ClusterKey LoadSharedKey(NodeSettings settings, ClusterConfiguration configuration)
     {
-        foreach (var path in new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""]).Select(PathOf))
+        foreach (var path in new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""]).Select(KeyPathOf))
             if (!Path.Exists(path))
                 throw new ConfigurationFault($"{path}: there is no key file; copy the same key to every node");
         return LoadKey(settings, configuration);
     }
 
-    private string PathOf(string key) => Path.Combine(Path.GetDirectoryName(Path.GetFullPath(ConfigPath)) ?? "/", key);
+    private string KeyPathOf(string key) =>
+        Path.Combine(Path.GetDirectoryName(Path.GetFullPath(ConfigPath)) ?? "/", key);
 
-    private static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);
+    private static string? FullPathOrNull(string? path) => path is null ? null : Path.GetFullPath(path);
 }

@@ -63,10 +63,10 @@ public sealed record NodeStatus(
     /// </summary>
     public string? ShortfallOf(ControlRequest order)
     {
-        foreach (var one in Resources)
+        foreach (var resource in Resources)
         {
-            var group = one.Group == "" ? one.Id : one.Group;
-            if (!IsAffectedBy(order, one, group)) continue;
+            var group = resource.Group == "" ? resource.Id : resource.Group;
+            if (!IsAffectedBy(order, resource, group)) continue;
             var why = Groups.FirstOrDefault(each => each.Id == group)?.Obstacle;
             if (why is not (null or "")) return why;
         }
@@ -80,10 +80,10 @@ public sealed record NodeStatus(
     /// Whether the command names this resource or its group. A command that names none affects the resources that are
     /// not yet stopped on its node, if that is in standby.
     /// </summary>
-    private bool IsAffectedBy(ControlRequest order, LocalResourceStatus one, string group)
+    private bool IsAffectedBy(ControlRequest order, LocalResourceStatus resource, string group)
     {
-        if (order.Resource is { } subject) return one.Id == subject || group == subject;
-        return one.Node == (order.Node ?? Node) && one.State != "stopped" && Standby.Contains(one.Node);
+        if (order.Resource is { } subject) return resource.Id == subject || group == subject;
+        return resource.Node == (order.Node ?? Node) && resource.State != "stopped" && Standby.Contains(resource.Node);
     }
 }
 

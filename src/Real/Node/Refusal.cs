@@ -19,17 +19,17 @@ internal static class Refusal
     /// <summary>Sends the refusal and closes the connection.</summary>
     public static async Task SendAsync(Socket client, string why)
     {
-        using var limit = new CancellationTokenSource(Timeout);
+        using var timeout = new CancellationTokenSource(Timeout);
         try
         {
             await using var stream = new NetworkStream(client);
             var header = new byte[ClientFrames.HeaderLength];
-            await stream.ReadExactlyAsync(header, limit.Token).ConfigureAwait(false);
+            await stream.ReadExactlyAsync(header, timeout.Token).ConfigureAwait(false);
             // A binary frame begins with a zero byte of its length, and a JSON line never does.
             byte[] answer;
             if (header[0] == 0)
             {
-                var call = await ReadCallAsync(stream, header, limit.Token).ConfigureAwait(false);
+                var call = await ReadCallNumberAsync(stream, header, timeout.Token).ConfigureAwait(false);
                 answer = ClientFrames.Encode(
                     new ClientTold(call, ClientStatus.TryAgain, why, Standing: default, IsLast: true));
             }
@@ -39,9 +39,9 @@ internal static class Refusal
                 answer = [.. json, (byte)'\n'];
             }
 
-            await stream.WriteAsync(answer, limit.Token).ConfigureAwait(false);
+            await stream.WriteAsync(answer, timeout.Token).ConfigureAwait(false);
         }
-        catch (Exception end) when (end is IOException or SocketException or OperationCanceledException)
+        catch (Exception fault) when (fault is IOException or SocketException or OperationCanceledException)
         {
             // The client has disconnected, or sent no request.
         }
@@ -54,7 +54,7 @@ internal static class Refusal
     /// <summary>
     /// Returns the call number of the first request, or <see cref="FirstCall"/> if it is too long or unreadable.
     /// </summary>
-    private static async Task<ulong> ReadCallAsync(Stream stream, byte[] header, CancellationToken stop)
+    private static async Task<ulong> ReadCallNumberAsync(Stream stream, byte[] header, CancellationToken stop)
     {
         if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) return FirstCall;
         var frame = new byte[length];

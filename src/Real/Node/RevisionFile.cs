@@ -17,7 +17,7 @@ internal sealed class RevisionFile(string clusterFile)
     /// <summary>
     /// Stands for an unreadable cluster id. The presence of the line is enough evidence that a cluster was founded.
     /// </summary>
-    private const ulong Unknown = ulong.MaxValue;
+    private const ulong UnknownClusterId = ulong.MaxValue;
 
     /// <summary>The cluster's id and generation, or the default value if the file has none.</summary>
     public Evidence Evidence => Read().Evidence;
@@ -25,7 +25,7 @@ internal sealed class RevisionFile(string clusterFile)
     /// <summary>The copy of the last revision, or empty if the file has none.</summary>
     public string Revision => Read().Revision;
 
-    private string Location => ConfigurationFiles.TargetOf(clusterFile) + ".revision";
+    private string Location => ConfigurationFiles.ResolvePath(clusterFile) + ".revision";
 
     /// <returns>The id, or zero if the text is not a hexadecimal id.</returns>
     public static ulong ParseId(string text) =>
@@ -48,7 +48,7 @@ internal sealed class RevisionFile(string clusterFile)
         if (!content.StartsWith(Prefix, StringComparison.Ordinal)) return (default, content);
         var lines = content[Prefix.Length..].Split('\n', 2);
         var numbers = Array.ConvertAll(lines[0].Split(' '), ParseId);
-        var clusterId = numbers[0] == 0 ? Unknown : numbers[0];
+        var clusterId = numbers[0] == 0 ? UnknownClusterId : numbers[0];
         var evidence = new Evidence(clusterId, numbers.ElementAtOrDefault(1));
         return (evidence, lines.ElementAtOrDefault(1) ?? "");
     }

@@ -10,29 +10,29 @@ internal sealed class StopSignals : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly PosixSignalRegistration[] _registrations;
-    private readonly TaskCompletionSource _asked = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Action<int>? _heard;
+    private readonly TaskCompletionSource _stopRequested = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Action<int>? _handler;
     private int _count;
 
     public StopSignals() => _registrations =
     [
-        PosixSignalRegistration.Create(PosixSignal.SIGTERM, On),
-        PosixSignalRegistration.Create(PosixSignal.SIGINT, On),
+        PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal),
+        PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal),
     ];
 
     /// <summary>Completes when the first signal arrives.</summary>
-    public Task Asked => _asked.Task;
+    public Task StopRequested => _stopRequested.Task;
 
     /// <summary>
     /// Sets the callback that receives the number of signals so far. It is called on each signal, and at once if a
     /// signal has already arrived.
     /// </summary>
-    public void Follow(Action<int>? heard)
+    public void SetHandler(Action<int>? handler)
     {
         lock (_lock)
         {
-            _heard = heard;
-            if (_count > 0) heard?.Invoke(_count);
+            _handler = handler;
+            if (_count > 0) handler?.Invoke(_count);
         }
     }
 
@@ -41,14 +41,14 @@ internal sealed class StopSignals : IDisposable
         foreach (var registration in _registrations) registration.Dispose();
     }
 
-    private void On(PosixSignalContext context)
+    private void OnSignal(PosixSignalContext context)
     {
         context.Cancel = true;
-        _asked.TrySetResult();
+        _stopRequested.TrySetResult();
         lock (_lock)
         {
             _count++;
-            _heard?.Invoke(_count);
+            _handler?.Invoke(_count);
         }
     }
 }

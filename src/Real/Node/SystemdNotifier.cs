@@ -11,18 +11,18 @@ internal static class SystemdNotifier
 {
     private const int TimeoutMilliseconds = 90_000;
 
-    private static readonly TaskFactory InTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private static readonly TaskFactory SerialQueue = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
 
-    public static void Ready(string status) => Send($"READY=1\nSTATUS={status}");
+    public static void NotifyReady(string status) => Send($"READY=1\nSTATUS={status}");
 
-    public static void Waiting(string status) => Send($"STATUS={status}");
+    public static void NotifyWaiting(string status) => Send($"STATUS={status}");
 
-    public static void Stopping() => Send("STOPPING=1");
+    public static void NotifyStopping() => Send("STOPPING=1");
 
     private static void Send(string state)
     {
         if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 } path)
-            _ = InTurn.StartNew(() => Send(path, state));
+            _ = SerialQueue.StartNew(() => Send(path, state));
     }
 
     private static void Send(string path, string state)

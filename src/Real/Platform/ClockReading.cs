@@ -9,12 +9,12 @@ internal readonly partial record struct ClockReading(nint Seconds, nint Nanoseco
     /// <summary>CLOCK_MONOTONIC, which nobody can set.</summary>
     public const int Monotonic = 1;
 
-    private const int OfThread = 3; // CLOCK_THREAD_CPUTIME_ID
+    private const int ThreadCpuClock = 3; // CLOCK_THREAD_CPUTIME_ID
 
     /// <summary>The processor time that the calling thread has used.</summary>
     public static TimeSpan ThreadTime()
     {
-        Invariant.That(Read(OfThread, out var used) == 0);
+        Invariant.That(Read(ThreadCpuClock, out var used) == 0);
         return TimeSpan.FromSeconds(used.Seconds, microseconds: used.Nanoseconds / 1000);
     }
 

@@ -18,7 +18,7 @@ internal static partial class DescriptorLimit
     /// <summary>
     /// Administrators may use one eighth of the reserve, because agents and operators connect as administrators.
     /// </summary>
-    private const int AdministratorsShare = 8;
+    private const int AdministratorShareDivisor = 8;
 
     /// <summary>FD_SETSIZE: a program that calls <c>select</c> fails with a higher descriptor.</summary>
     private const ulong DefaultSoft = 1024;
@@ -28,16 +28,16 @@ internal static partial class DescriptorLimit
     /// <summary>The soft limit that child processes get: the one from before <see cref="Raise"/>, else null.</summary>
     public static ulong? ForChildren { get; private set; }
 
-    public static long Current => Read() is { } own ? (long)Math.Min(own.Soft, int.MaxValue) : (long)DefaultSoft;
+    public static long Current => Read() is { } limits ? (long)Math.Min(limits.Soft, int.MaxValue) : (long)DefaultSoft;
 
     /// <summary>Raises the soft limit to the hard one.</summary>
     public static void Raise()
     {
-        if (ForChildren is not null || Read() is not { } own) return;
+        if (ForChildren is not null || Read() is not { } limits) return;
         // Unless the program is compiled natively, the .NET runtime has already raised the soft limit.
         var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
-        ForChildren = isNative ? own.Soft : Math.Min(own.Soft, DefaultSoft);
-        Set(process: 0, OpenFiles, own with { Soft = own.Hard }, previous: 0);
+        ForChildren = isNative ? limits.Soft : Math.Min(limits.Soft, DefaultSoft);
+        SetLimits(process: 0, OpenFiles, limits with { Soft = limits.Hard }, previous: 0);
     }
 
     /// <summary>
@@ -49,17 +49,17 @@ internal static partial class DescriptorLimit
     {
         var limit = Current;
         var reserve = Math.Min(Reserve, limit / 2);
-        var usableReserve = isAdministrator ? reserve / AdministratorsShare : 0;
+        var usableReserve = isAdministrator ? reserve / AdministratorShareDivisor : 0;
         return client.Handle < limit - reserve + usableReserve;
     }
 
-    private static Limits? Read() => Get(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;
+    private static Limits? Read() => GetLimits(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;
 
     [LibraryImport("libc", EntryPoint = "prlimit")]
-    private static partial int Get(int process, int resource, nint next, out Limits previous);
+    private static partial int GetLimits(int process, int resource, nint next, out Limits previous);
 
     [LibraryImport("libc", EntryPoint = "prlimit")]
-    private static partial int Set(int process, int resource, in Limits next, nint previous);
+    private static partial int SetLimits(int process, int resource, in Limits next, nint previous);
 
     /// <summary><c>struct rlimit</c> of a 64-bit Linux.</summary>
     private readonly record struct Limits(ulong Soft, ulong Hard);

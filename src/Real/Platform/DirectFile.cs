@@ -13,9 +13,9 @@ internal interface ISharedDisk : IDisposable
     long Open();
 
     /// <returns>The number of bytes read, which is less than requested only at the end of the disk.</returns>
-    int Read(Span<byte> blocks, long at);
+    int Read(Span<byte> blocks, long offset);
 
-    void Write(ReadOnlySpan<byte> blocks, long at);
+    void Write(ReadOnlySpan<byte> blocks, long offset);
 }
 
 /// <summary>
@@ -43,11 +43,13 @@ internal sealed class DirectFile(string path) : ISharedDisk
     private SafeFileHandle Handle => _file ?? throw new IOException($"{path} is closed after an error");
 
     /// <summary>Opens the disk and runs one series of reads and writes on it.</summary>
-    /// <param name="kept">A disk that stays open between calls, or null to open the path for this call only.</param>
-    public static T Use<T>(string path, ISharedDisk? kept, Func<ISharedDisk, T> exchange)
+    /// <param name="openDisk">
+    /// A disk that stays open between calls, or null to open the path for this call only.
+    /// </param>
+    public static T Use<T>(string path, ISharedDisk? openDisk, Func<ISharedDisk, T> exchange)
     {
-        using var once = new DirectFile(path);
-        var disk = kept ?? once;
+        using var temporary = new DirectFile(path);
+        var disk = openDisk ?? temporary;
         disk.Open();
         return exchange(disk);
     }
@@ -56,18 +58,18 @@ internal sealed class DirectFile(string path) : ISharedDisk
     {
         var identity = Libc.IdentityOf(path);
         if (identity is null || identity != _identity) Dispose();
-        _file ??= OpenAnew();
+        _file ??= OpenHandle();
         _identity = identity;
         return Libc.Seek(_file, offset: 0, SeekOrigin.End);
     }
 
-    public int Read(Span<byte> blocks, long at)
+    public int Read(Span<byte> blocks, long offset)
     {
         try
         {
-            var length = RandomAccess.Read(Handle, blocks, at);
+            var length = RandomAccess.Read(Handle, blocks, offset);
             // An empty read is the only sign that a block device has been removed.
-            if (length == 0 && at == 0 && Libc.IsBlockDevice(path)) throw new IOException($"{path} is gone");
+            if (length == 0 && offset == 0 && Libc.IsBlockDevice(path)) throw new IOException($"{path} is gone");
             return length;
         }
         catch
@@ -77,11 +79,11 @@ internal sealed class DirectFile(string path) : ISharedDisk
         }
     }
 
-    public void Write(ReadOnlySpan<byte> blocks, long at)
+    public void Write(ReadOnlySpan<byte> blocks, long offset)
     {
         try
         {
-            RandomAccess.Write(Handle, blocks, at);
+            RandomAccess.Write(Handle, blocks, offset);
         }
         catch
         {
@@ -97,7 +99,7 @@ internal sealed class DirectFile(string path) : ISharedDisk
         _file = null;
     }
 
-    private SafeFileHandle OpenAnew()
+    private SafeFileHandle OpenHandle()
     {
         var descriptor = Libc.Open(path, Libc.ReadAndWrite | Synchronous | Libc.CloseOnExec | Direct);
         if (descriptor >= 0) return new SafeFileHandle(descriptor, ownsHandle: true);

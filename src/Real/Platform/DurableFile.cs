@@ -20,31 +20,32 @@ internal static class DurableFile
     /// </summary>
     public static void Create(string path, ReadOnlySpan<byte> content)
     {
-        using (var file = OpenNew(path)) Fill(file, content, like: null, ahead: 0);
-        OrUndo(() => SyncEntry(path), () => File.Delete(path));
+        using (var file = OpenNew(path)) WriteAndClose(file, content, templatePath: null, extraBytes: 0);
+        RunOrUndo(() => SyncEntry(path), () => File.Delete(path));
     }
 
     /// <summary>
     /// Replaces a file atomically: after a crash or an exception it has either the old or the new content. Its mode is
     /// kept, and so are its owner and group as far as this user may set them.
     /// </summary>
-    /// <param name="ahead">Bytes that are allocated after the content, for later appends.</param>
+    /// <param name="extraBytes">Bytes that are allocated after the content, for later appends.</param>
     /// <exception cref="NoSpaceException">The disk is full. The file is unchanged.</exception>
-    public static void Replace(string path, ReadOnlySpan<byte> content, long ahead = 0)
+    public static void Replace(string path, ReadOnlySpan<byte> content, long extraBytes = 0)
     {
-        string next;
+        string temporaryPath;
         try
         {
             using var file = TemporaryFile.Create(path, OpenNew);
-            next = file.Name;
-            Fill(file, content, File.Exists(path) ? path : null, ahead);
+            temporaryPath = file.Name;
+            WriteAndClose(file, content, File.Exists(path) ? path : null, extraBytes);
         }
         catch (IOException fault) when (Libc.IsNoSpace(fault.HResult))
         {
             throw new NoSpaceException($"{path}: {Marshal.GetPInvokeErrorMessage(fault.HResult)}");
         }
 
-        OrUndo(() => Check(Libc.Rename(next, path), path, "rename"), () => File.Delete(next));
+        RunOrUndo(
+            () => ThrowIfFailed(Libc.Rename(temporaryPath, path), path, "rename"), () => File.Delete(temporaryPath));
         SyncEntry(path);
     }
 
@@ -65,7 +66,7 @@ internal static class DurableFile
         if (Directory.Exists(path)) return;
         CreateDirectory(Path.GetDirectoryName(path) ?? "/");
         Directory.CreateDirectory(path);
-        OrUndo(() => SyncEntry(path), () => Directory.Delete(path));
+        RunOrUndo(() => SyncEntry(path), () => Directory.Delete(path));
     }
 
     /// <summary>
@@ -94,7 +95,7 @@ internal static class DurableFile
         var descriptor = (int)handle.DangerousGetHandle();
         handle.SetHandleAsInvalid();
         // Linux releases the descriptor even if close fails, so do not retry.
-        Check(Libc.Close(descriptor), file.Name, "close");
+        ThrowIfFailed(Libc.Close(descriptor), file.Name, "close");
     }
 
     /// <summary>
@@ -104,9 +105,9 @@ internal static class DurableFile
     {
         var directory = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
         var descriptor = Libc.Open(directory, Libc.ReadOnly | Libc.CloseOnExec);
-        Check(descriptor, directory, "open");
-        OrUndo(() => Sync(descriptor, directory), () => _ = Libc.Close(descriptor));
-        Check(Libc.Close(descriptor), directory, "close");
+        ThrowIfFailed(descriptor, directory, "open");
+        RunOrUndo(() => Sync(descriptor, directory), () => _ = Libc.Close(descriptor));
+        ThrowIfFailed(Libc.Close(descriptor), directory, "close");
     }
 
     /// <summary>Creates and opens an unbuffered file that only its owner can read.</summary>
@@ -123,19 +124,21 @@ internal static class DurableFile
     }
 
     /// <summary>Writes, syncs and closes a new file, and deletes it on failure.</summary>
-    /// <param name="like">The file whose owner and mode are copied; null for none.</param>
-    private static void Fill(FileStream file, ReadOnlySpan<byte> content, string? like, long ahead)
+    /// <param name="templatePath">The file whose owner and mode are copied; null for none.</param>
+    private static void WriteAndClose(
+        FileStream file, ReadOnlySpan<byte> content, string? templatePath, long extraBytes)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         var path = file.Name;
         try
         {
-            if (ahead > 0 && !FileSpace.TryAllocate(file.SafeFileHandle, path, from: 0, content.Length + ahead))
+            if (extraBytes > 0
+                && !FileSpace.TryAllocate(file.SafeFileHandle, path, from: 0, content.Length + extraBytes))
                 throw new NoSpaceException($"{path}: No space left on device");
-            if (like is not null)
+            if (templatePath is not null)
             {
-                CopyOwner(like, (int)file.SafeFileHandle.DangerousGetHandle());
-                File.SetUnixFileMode(file.SafeFileHandle, File.GetUnixFileMode(like));
+                CopyOwner(templatePath, (int)file.SafeFileHandle.DangerousGetHandle());
+                File.SetUnixFileMode(file.SafeFileHandle, File.GetUnixFileMode(templatePath));
             }
 
             Write(file, content);
@@ -164,17 +167,17 @@ internal static class DurableFile
         int result;
         do result = Libc.Sync(descriptor);
         while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
-        Check(result, path, "fsync");
+        ThrowIfFailed(result, path, "fsync");
     }
 
-    private static void Check(int result, string path, string call)
+    private static void ThrowIfFailed(int result, string path, string call)
     {
         if (result >= 0) return;
         var error = Marshal.GetLastPInvokeError();
         throw new IOException($"{path}: {call}: {Marshal.GetPInvokeErrorMessage(error)}", error);
     }
 
-    private static void OrUndo(Action step, Action undo)
+    private static void RunOrUndo(Action step, Action undo)
     {
         try
         {

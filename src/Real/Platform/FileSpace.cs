@@ -26,15 +26,15 @@ internal readonly partial record struct FileSpace(
     /// <summary>
     /// Measures the file system that contains a path. All values are zero if it does not report them.
     /// </summary>
-    public static FileSpace Of(string path)
+    public static FileSpace Measure(string path)
     {
         Span<ulong> status = stackalloc ulong[16];
-        if (Describe(path, status) != 0) return default;
-        var unit = Math.Max(1, status[BlockSizeAt]);
+        if (StatVfs(path, status) != 0) return default;
+        var blockSize = Math.Max(1, status[BlockSizeAt]);
         var usableBlocksAt = Libc.EffectiveUser() == 0 ? FreeBlocksAt : AvailableBlocksAt;
 
         // The values are capped, because some file systems report "no limit" as the largest number.
-        long BytesOf(ulong blocks) => (long)(Math.Min(blocks, long.MaxValue / unit) * unit);
+        long BytesOf(ulong blocks) => (long)(Math.Min(blocks, long.MaxValue / blockSize) * blockSize);
         return new FileSpace(
             Bytes: BytesOf(status[BlocksAt]),
             FreeBytes: BytesOf(status[AvailableBlocksAt]),
@@ -57,13 +57,13 @@ internal readonly partial record struct FileSpace(
 
         // Errors other than a full disk are left for the write to report.
         if (error != NotSupported) return !Libc.IsNoSpace(error);
-        var space = Of(path);
+        var space = Measure(path);
         var isUnknown = space.Bytes == 0;
         return isUnknown || space.UsableBytes >= upTo - from;
     }
 
     [LibraryImport("libc", EntryPoint = "statvfs", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Describe(string path, Span<ulong> status);
+    private static partial int StatVfs(string path, Span<ulong> status);
 
     [LibraryImport("libc", EntryPoint = "fallocate", SetLastError = true)]
     private static partial int Allocate(SafeFileHandle file, int mode, long offset, long length);

@@ -13,7 +13,7 @@ public sealed class FuseDevice : IDisposable
     private readonly byte[] _buffer = new byte[16 << 10];
     private readonly string _folder;
     private readonly int _descriptor;
-    private volatile bool _isOver;
+    private volatile bool _isUnmounted;
 
     /// <summary>Mounts the file system for all users. The kernel checks the permissions of its files.</summary>
     /// <exception cref="IOException">The system has no FUSE, the user may not mount, or there is no folder.</exception>
@@ -34,11 +34,11 @@ public sealed class FuseDevice : IDisposable
     /// </summary>
     public byte[]? Read()
     {
-        while (!_isOver)
+        while (!_isUnmounted)
         {
             var length = (int)Libc.Read(_descriptor, _buffer, (nuint)_buffer.Length);
             if (length > 0) return _buffer[..length];
-            _isOver = Marshal.GetLastPInvokeError() is not (Libc.Interrupted or NoSuchRequest);
+            _isUnmounted = Marshal.GetLastPInvokeError() is not (Libc.Interrupted or NoSuchRequest);
         }
 
         return null;
@@ -52,6 +52,6 @@ public sealed class FuseDevice : IDisposable
     /// </summary>
     public void Dispose()
     {
-        if (!_isOver) Libc.Unmount(_folder, ForceAndDetach);
+        if (!_isUnmounted) Libc.Unmount(_folder, ForceAndDetach);
     }
 }

@@ -21,7 +21,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
     public const int Raw = 4;
     public const int Boot = 7;
 
-    private long _slept;
+    private long _suspendedNanoseconds;
 
     public static TimeProvider OfMachine { get; } = OperatingSystem.IsLinux() ? new LeaseClock(Read) : System;
 
@@ -31,11 +31,12 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
     {
         // CLOCK_BOOTTIME minus CLOCK_MONOTONIC is the suspended time, because both are slewed alike. In this order, a
         // delay between the readings can only make the result too small, so the largest result so far is kept.
-        var seen = read(Boot) - read(Monotonic);
-        var known = Volatile.Read(ref _slept);
-        while (seen > known && Interlocked.CompareExchange(ref _slept, seen, known) != known)
-            known = Volatile.Read(ref _slept);
-        return read(Raw) + Math.Max(seen, known);
+        var measured = read(Boot) - read(Monotonic);
+        var recorded = Volatile.Read(ref _suspendedNanoseconds);
+        while (measured > recorded
+            && Interlocked.CompareExchange(ref _suspendedNanoseconds, measured, recorded) != recorded)
+            recorded = Volatile.Read(ref _suspendedNanoseconds);
+        return read(Raw) + Math.Max(measured, recorded);
     }
 
     /// <summary>
@@ -66,7 +67,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
     /// </summary>
     private sealed class Countdown : ITimer
     {
-        private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(250);
+        private static readonly TimeSpan MaxStep = TimeSpan.FromMilliseconds(250);
 
         private readonly TimeProvider _clock;
         private readonly TimerCallback _callback;
@@ -86,7 +87,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
             lock (_lock)
             {
                 _wait = dueTime == Timeout.InfiniteTimeSpan ? null : (_clock.GetTimestamp(), dueTime);
-                return _timer.Change(dueTime < Step ? dueTime : Step, Timeout.InfiniteTimeSpan);
+                return _timer.Change(dueTime < MaxStep ? dueTime : MaxStep, Timeout.InfiniteTimeSpan);
             }
         }
 
@@ -107,10 +108,10 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
             lock (_lock)
             {
                 if (_wait is not var (since, length)) return;
-                var rest = length - _clock.GetElapsedTime(since);
-                if (rest > TimeSpan.Zero)
+                var remaining = length - _clock.GetElapsedTime(since);
+                if (remaining > TimeSpan.Zero)
                 {
-                    var delay = rest < Step ? rest + TimeSpan.FromMilliseconds(1) : Step;
+                    var delay = remaining < MaxStep ? remaining + TimeSpan.FromMilliseconds(1) : MaxStep;
                     _timer.Change(delay, Timeout.InfiniteTimeSpan);
                     return;
                 }

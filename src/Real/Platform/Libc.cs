@@ -74,21 +74,21 @@ internal static partial class Libc
     public static partial int SetOwner(int descriptor, uint user, uint group);
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<uint> status);
+    private static partial int Statx(int folder, string path, int flags, uint wanted, Span<uint> status);
 
     /// <summary>Reads a file's status with statx, whose structure has the same layout on all processors.</summary>
-    private static bool TryDescribe(string path, Span<uint> status)
+    private static bool TryReadStatus(string path, Span<uint> status)
     {
         const int workingFolder = -100; // AT_FDCWD
         const uint basicsAndBirth = 0xfff; // STATX_BASIC_STATS and STATX_BTIME
-        return Describe(workingFolder, path, flags: 0, basicsAndBirth, status) == 0;
+        return Statx(workingFolder, path, flags: 0, basicsAndBirth, status) == 0;
     }
 
     /// <summary>Returns a file's owner and group, or null if they cannot be read.</summary>
     public static (uint User, uint Group)? OwnerOf(string path)
     {
         Span<uint> status = stackalloc uint[StatxWords];
-        return TryDescribe(path, status) ? (status[UserWord], status[GroupWord]) : null;
+        return TryReadStatus(path, status) ? (status[UserWord], status[GroupWord]) : null;
     }
 
     /// <summary>
@@ -99,7 +99,7 @@ internal static partial class Libc
     {
         Span<uint> status = stackalloc uint[StatxWords];
         var wide = MemoryMarshal.Cast<uint, ulong>(status);
-        return TryDescribe(path, status) ? (wide[DeviceField], wide[InodeField]) : null;
+        return TryReadStatus(path, status) ? (wide[DeviceField], wide[InodeField]) : null;
     }
 
     /// <summary>
@@ -109,7 +109,7 @@ internal static partial class Libc
     {
         const uint hasBirthTime = 0x800; // STATX_BTIME
         Span<uint> status = stackalloc uint[StatxWords];
-        if (!TryDescribe(path, status) || (status[MaskWord] & hasBirthTime) == 0) return 0;
+        if (!TryReadStatus(path, status) || (status[MaskWord] & hasBirthTime) == 0) return 0;
         return ((ulong)status[BirthSecondsWord] << 32) | status[BirthNanosecondsWord];
     }
 
@@ -118,7 +118,7 @@ internal static partial class Libc
         const uint typeMask = 0xf000; // S_IFMT
         const uint blockDevice = 0x6000; // S_IFBLK
         Span<uint> status = stackalloc uint[StatxWords];
-        return TryDescribe(path, status) && (status[ModeWord] & typeMask) == blockDevice;
+        return TryReadStatus(path, status) && (status[ModeWord] & typeMask) == blockDevice;
     }
 
     /// <summary>
@@ -128,7 +128,7 @@ internal static partial class Libc
     {
         const int blockBytes = 512;
         Span<uint> status = stackalloc uint[StatxWords];
-        return TryDescribe(path, status) ? MemoryMarshal.Cast<uint, long>(status)[BlocksField] * blockBytes : 0;
+        return TryReadStatus(path, status) ? MemoryMarshal.Cast<uint, long>(status)[BlocksField] * blockBytes : 0;
     }
 
     /// <summary>ENOSPC or EDQUOT.</summary>
@@ -137,12 +137,12 @@ internal static partial class Libc
     /// <summary>
     /// Tries to lock one byte with F_OFD_SETLK. The lock lasts until the last descriptor of this open file is closed.
     /// </summary>
-    public static bool TryLockByte(int descriptor, long at)
+    public static bool TryLockByte(int descriptor, long offset)
     {
         const int setLock = 37; // F_OFD_SETLK
         const long writeLock = 1; // F_WRLCK, with SEEK_SET (0) in the same word.
         // The words of struct flock: type, start, length and process id.
-        return LockRange(descriptor, setLock, [writeLock, at, 1, 0]) == 0;
+        return LockRange(descriptor, setLock, [writeLock, offset, 1, 0]) == 0;
     }
 
     [LibraryImport("libc", EntryPoint = "fcntl")]
@@ -229,7 +229,7 @@ internal static partial class Libc
     public struct PollEntry
     {
         public int Descriptor;
-        public short Wanted;
+        public short RequestedEvents;
         public short ReturnedEvents;
     }
 }

@@ -19,45 +19,45 @@ internal sealed partial class Poller : IDisposable
     private const int Add = 1; // EPOLL_CTL_ADD
     private const int Remove = 2; // EPOLL_CTL_DEL
     private const int Change = 3; // EPOLL_CTL_MOD
-    private const int Once = 1 << 30; // EPOLLONESHOT
-    private const int OnEdge = 1 << 31; // EPOLLET
+    private const int OneShot = 1 << 30; // EPOLLONESHOT
+    private const int EdgeTriggered = 1 << 31; // EPOLLET
 
     // The ids of the eventfd and of the priority sockets. Other sockets count from 1.
     private const long WakeId = -1;
-    private const long FirstId = 0;
+    private const long PriorityId = 0;
 
     /// <summary>
     /// The size of <c>struct epoll_event</c>, which has the events in its first four bytes and an id in its last eight.
     /// </summary>
     private static readonly int EventLength = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 12 : 16;
 
-    private readonly SafeFileHandle _poll = Own(Create(Libc.CloseOnExec));
-    private readonly SafeFileHandle _wake = Own(CreateCounter(0, Libc.CloseOnExec | Libc.NonBlocking));
+    private readonly SafeFileHandle _poll = ToHandle(CreateEpoll(Libc.CloseOnExec));
+    private readonly SafeFileHandle _wake = ToHandle(CreateEventFd(0, Libc.CloseOnExec | Libc.NonBlocking));
     private readonly ConcurrentDictionary<long, Action<int>> _watchers = new();
     private readonly byte[] _events = new byte[MaxReady * EventLength];
-    private Action? _first;
+    private Action? _servePriority;
     private long _lastId;
 
     // How many events the last wait has found; negative if there was no wait since the sockets were served.
-    private int _ready = -1;
+    private int _readyCount = -1;
 
     // The eventfd is edge-triggered and every write is an edge, so it never has to be read.
-    public Poller() => Control(Add, _wake, Libc.Readable | OnEdge, WakeId);
+    public Poller() => Control(Add, _wake, Libc.Readable | EdgeTriggered, WakeId);
 
     /// <summary>
     /// Registers the priority socket, which is served before all others in every turn in which it is readable.
     /// </summary>
-    public void WatchFirst(SafeHandle socket, Action read)
+    public void WatchPriority(SafeHandle socket, Action read)
     {
-        var previous = Interlocked.Exchange(ref _first, read);
+        var previous = Interlocked.Exchange(ref _servePriority, read);
         Invariant.That(previous is null);
-        Control(Add, socket, Libc.Readable, FirstId);
+        Control(Add, socket, Libc.Readable, PriorityId);
     }
 
     /// <summary>
     /// Registers another socket that triggers the priority socket's callback. It stays registered until it is closed.
     /// </summary>
-    public void JoinFirst(SafeHandle socket) => Control(Add, socket, Libc.Readable, FirstId);
+    public void AddPrioritySocket(SafeHandle socket) => Control(Add, socket, Libc.Readable, PriorityId);
 
     /// <summary>Registers a socket.</summary>
     /// <param name="serve">Receives the socket's events in each turn in which it has any.</param>
@@ -65,7 +65,7 @@ internal sealed partial class Poller : IDisposable
     public long Watch(SafeHandle socket, Action<int> serve)
     {
         var id = Interlocked.Increment(ref _lastId);
-        Control(Add, socket, Once, id);
+        Control(Add, socket, OneShot, id);
         _watchers[id] = serve;
         return id;
     }
@@ -73,9 +73,10 @@ internal sealed partial class Poller : IDisposable
     /// <summary>
     /// Sets the events to wait for. A hang-up cannot be masked, so with no events it is reported only once.
     /// </summary>
-    public void Arm(SafeHandle socket, long id, int events) => Control(Change, socket, events == 0 ? Once : events, id);
+    public void Arm(SafeHandle socket, long id, int events) =>
+        Control(Change, socket, events == 0 ? OneShot : events, id);
 
-    public void Forget(SafeHandle socket, long id)
+    public void Unwatch(SafeHandle socket, long id)
     {
         try
         {
@@ -105,19 +106,19 @@ internal sealed partial class Poller : IDisposable
 
     /// <summary>Waits for a socket or a wake-up. A signal may end the wait early.</summary>
     /// <param name="milliseconds">The timeout, or -1 for none.</param>
-    public void Wait(int milliseconds) => _ready = Wait(_poll, _events, MaxReady, milliseconds);
+    public void Wait(int milliseconds) => _readyCount = Wait(_poll, _events, MaxReady, milliseconds);
 
     /// <summary>Serves the sockets that the last wait has found ready, or else those that are ready now.</summary>
     public void Serve()
     {
-        if (_ready < 0) Wait(0);
-        var ready = _ready;
-        _ready = -1;
+        if (_readyCount < 0) Wait(0);
+        var readyCount = _readyCount;
+        _readyCount = -1;
         // If the list is full, the priority socket may be ready without being in it.
-        var isFirstDue = ready == MaxReady;
-        for (var i = 0; i < ready; i++) isFirstDue |= IdAt(i) == FirstId;
-        if (isFirstDue) _first?.Invoke();
-        for (var i = 0; i < ready; i++)
+        var isPriorityReady = readyCount == MaxReady;
+        for (var i = 0; i < readyCount; i++) isPriorityReady |= IdAt(i) == PriorityId;
+        if (isPriorityReady) _servePriority?.Invoke();
+        for (var i = 0; i < readyCount; i++)
             if (_watchers.TryGetValue(IdAt(i), out var serve))
                 serve(BitConverter.ToInt32(_events, i * EventLength));
     }
@@ -128,26 +129,26 @@ internal sealed partial class Poller : IDisposable
         _wake.Dispose();
     }
 
-    private static SafeFileHandle Own(int descriptor) => descriptor >= 0
+    private static SafeFileHandle ToHandle(int descriptor) => descriptor >= 0
         ? new SafeFileHandle(descriptor, ownsHandle: true)
         : throw new IOException($"cannot wait for sockets: {Marshal.GetLastPInvokeErrorMessage()}");
 
     private long IdAt(int index) => BitConverter.ToInt64(_events, (index + 1) * EventLength - sizeof(long));
 
-    private void Control(int what, SafeHandle socket, int events, long id)
+    private void Control(int operation, SafeHandle socket, int events, long id)
     {
-        Span<byte> wanted = stackalloc byte[EventLength];
-        BitConverter.TryWriteBytes(wanted, events);
-        BitConverter.TryWriteBytes(wanted[^sizeof(long)..], id);
-        if (Control(_poll, what, socket, wanted) != 0)
+        Span<byte> epollEvent = stackalloc byte[EventLength];
+        BitConverter.TryWriteBytes(epollEvent, events);
+        BitConverter.TryWriteBytes(epollEvent[^sizeof(long)..], id);
+        if (Control(_poll, operation, socket, epollEvent) != 0)
             throw new IOException($"cannot wait for a socket: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
     [LibraryImport("libc", EntryPoint = "epoll_create1", SetLastError = true)]
-    private static partial int Create(int flags);
+    private static partial int CreateEpoll(int flags);
 
     [LibraryImport("libc", EntryPoint = "eventfd", SetLastError = true)]
-    private static partial int CreateCounter(uint value, int flags);
+    private static partial int CreateEventFd(uint value, int flags);
 
     [LibraryImport("libc", EntryPoint = "epoll_ctl", SetLastError = true)]
     private static partial int Control(SafeHandle poll, int what, SafeHandle socket, ReadOnlySpan<byte> wanted);

@@ -16,13 +16,13 @@ internal sealed partial class PriorityMutex
     {
         Invariant.That(InitAttributes(out var attributes) == 0);
         Invariant.That(SetProtocol(ref attributes, InheritPriority) == 0);
-        Inherits = InitMutex(_mutex, [attributes]) == 0;
-        if (!Inherits) Invariant.That(InitMutex(_mutex, attributes: null) == 0);
+        HasPriorityInheritance = InitMutex(_mutex, [attributes]) == 0;
+        if (!HasPriorityInheritance) Invariant.That(InitMutex(_mutex, attributes: null) == 0);
         Invariant.That(InitCondition(_condition, attributes: 0) == 0);
     }
 
     /// <summary>False in kernels and sandboxes without priority inheritance, where this is an ordinary mutex.</summary>
-    public bool Inherits { get; }
+    public bool HasPriorityInheritance { get; }
 
     public void Enter() => Invariant.That(Lock(_mutex) == 0);
 

@@ -9,9 +9,10 @@ namespace Ocf.Real;
 internal static class Processors
 {
     /// <summary>Why the program cannot run on this machine, or null if it can.</summary>
-    public static string? Refusal => RefusalOf(RuntimeInformation.ProcessArchitecture);
+    public static string? UnsupportedReason => GetUnsupportedReason(RuntimeInformation.ProcessArchitecture);
 
-    public static string? RefusalOf(Architecture processor) => processor is Architecture.X64 or Architecture.Arm64
-        ? null
-        : $"Ocf runs on x86-64 and arm64, and does not know the system calls of {processor}; use another machine";
+    public static string? GetUnsupportedReason(Architecture processor) =>
+        processor is Architecture.X64 or Architecture.Arm64
+            ? null
+            : $"Ocf runs on x86-64 and arm64, and does not know the system calls of {processor}; use another machine";
 }

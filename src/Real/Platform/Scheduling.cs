@@ -10,15 +10,15 @@ namespace Ocf.Real;
 internal static partial class Scheduling
 {
     // Linux scheduling policies: SCHED_OTHER, SCHED_RR and SCHED_BATCH. In the calls below, thread 0 is the caller.
-    private const int Ordinary = 0;
-    private const int RoundRobin = 2;
-    private const int Batch = 3;
+    private const int OrdinaryPolicy = 0;
+    private const int RoundRobinPolicy = 2;
+    private const int BatchPolicy = 3;
 
     /// <summary>
     /// The policy of a boosted thread. SCHED_RESET_ON_FORK keeps agents from inheriting the boost, and also marks the
     /// thread as boosted.
     /// </summary>
-    private const int Boosted = RoundRobin | 0x40000000;
+    private const int BoostedPolicy = RoundRobinPolicy | 0x40000000;
 
     private static readonly int StartPolicy;
     private static readonly int StartPriority;
@@ -36,14 +36,14 @@ internal static partial class Scheduling
     public static bool TryRaise()
     {
         if (!OperatingSystem.IsLinux() || Disabled) return false;
-        return SetScheduler(thread: 0, RoundRobin, priority: 1) == 0;
+        return SetScheduler(thread: 0, RoundRobinPolicy, priority: 1) == 0;
     }
 
     /// <summary>
     /// Lowers the calling thread to ordinary priority (SCHED_BATCH). The thread then preempts no other when it wakes,
     /// so a client can finish processing the last answer.
     /// </summary>
-    public static void Lower() => Invariant.That(SetScheduler(thread: 0, Batch, priority: 0) == 0);
+    public static void Lower() => Invariant.That(SetScheduler(thread: 0, BatchPolicy, priority: 0) == 0);
 
     /// <summary>
     /// Restores the calling thread to the priority with which the process started. A thread inherits its creator's
@@ -58,18 +58,19 @@ internal static partial class Scheduling
     /// Lets the calling thread preempt those that it boosts. False without CAP_SYS_NICE, which it needs to end a boost.
     /// </summary>
     public static bool TryRaiseAboveNodes() =>
-        SetScheduler(thread: 0, Boosted, priority: 2) == 0 && SetScheduler(thread: 0, RoundRobin, priority: 2) == 0;
+        SetScheduler(thread: 0, BoostedPolicy, priority: 2) == 0
+            && SetScheduler(thread: 0, RoundRobinPolicy, priority: 2) == 0;
 
     /// <summary>Gives an ordinary thread the priority of a node's thread, until <see cref="EndBoost"/>.</summary>
     public static void Boost(int thread)
     {
-        if (GetScheduler(thread) is Ordinary or Batch) _ = SetScheduler(thread, Boosted, priority: 1);
+        if (GetScheduler(thread) is OrdinaryPolicy or BatchPolicy) _ = SetScheduler(thread, BoostedPolicy, priority: 1);
     }
 
     /// <summary>Ends a thread's boost, unless the thread has set its own priority in the meantime.</summary>
     public static void EndBoost(int thread)
     {
-        if (GetScheduler(thread) == Boosted) _ = SetScheduler(thread, Ordinary, priority: 0);
+        if (GetScheduler(thread) == BoostedPolicy) _ = SetScheduler(thread, OrdinaryPolicy, priority: 0);
     }
 
     /// <summary>

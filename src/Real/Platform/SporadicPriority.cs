@@ -17,17 +17,17 @@ internal sealed class SporadicPriority : IDisposable
     /// The length of one accounting period, in milliseconds. It is also the longest time for which ordinary threads can
     /// delay the owner, and is far below any token timeout.
     /// </summary>
-    private const int Period = 20;
+    private const int PeriodMilliseconds = 20;
 
     /// <summary>A thread is busy if it has used more than this part of one processor.</summary>
-    private const double Budget = 0.25;
+    private const double MaxProcessorShare = 0.25;
 
     private readonly PriorityMutex _mutex = new();
     private readonly TimeProvider _time;
     private readonly Func<TimeSpan> _threadTime;
-    private long _since;
-    private TimeSpan _used;
-    private bool _isOver;
+    private long _periodStart;
+    private TimeSpan _threadTimeAtPeriodStart;
+    private bool _isDisposed;
 
     /// <summary>Raises the calling thread to realtime priority. Only that thread may use this object.</summary>
     /// <param name="time">The clock that measures the periods.</param>
@@ -36,11 +36,11 @@ internal sealed class SporadicPriority : IDisposable
     {
         _time = time;
         _threadTime = threadTime;
-        _since = time.GetTimestamp();
-        _used = threadTime();
+        _periodStart = time.GetTimestamp();
+        _threadTimeAtPeriodStart = threadTime();
         _mutex.Enter();
         IsRealtime = Scheduling.TryRaise();
-        if (HasLender) new Thread(Lend) { Name = "priority", IsBackground = true }.Start();
+        if (HasLender) new Thread(RunLender) { Name = "priority", IsBackground = true }.Start();
     }
 
     /// <summary>False where the system allows no realtime threads.</summary>
@@ -49,7 +49,7 @@ internal sealed class SporadicPriority : IDisposable
     /// <summary>
     /// Whether a lender thread runs. Without priority inheritance there is none, and the thread stays realtime.
     /// </summary>
-    private bool HasLender => IsRealtime && _mutex.Inherits;
+    private bool HasLender => IsRealtime && _mutex.HasPriorityInheritance;
 
     /// <summary>
     /// Called after each piece of work. Lowers the thread's priority if it has exceeded its budget in the last period.
@@ -57,11 +57,11 @@ internal sealed class SporadicPriority : IDisposable
     public void EndTurn()
     {
         if (!HasLender) return;
-        var passed = _time.GetElapsedTime(_since);
-        if (passed.TotalMilliseconds <= Period) return;
+        var elapsed = _time.GetElapsedTime(_periodStart);
+        if (elapsed.TotalMilliseconds <= PeriodMilliseconds) return;
         var used = _threadTime();
         // Raise the priority first, because the lender cannot lend its own while the mutex changes hands.
-        if (Scheduling.TryRaise() && used - _used > Budget * passed)
+        if (Scheduling.TryRaise() && used - _threadTimeAtPeriodStart > MaxProcessorShare * elapsed)
         {
             // Hand the mutex to the lender, which then sleeps instead of waiting for it, and so lends no priority.
             _mutex.Exit();
@@ -69,8 +69,8 @@ internal sealed class SporadicPriority : IDisposable
             Scheduling.Lower();
         }
 
-        _since = _time.GetTimestamp();
-        _used = used;
+        _periodStart = _time.GetTimestamp();
+        _threadTimeAtPeriodStart = used;
     }
 
     /// <summary>
@@ -79,17 +79,17 @@ internal sealed class SporadicPriority : IDisposable
     public void Dispose()
     {
         if (HasLender) Scheduling.TryRaise();
-        _isOver = true;
+        _isDisposed = true;
         _mutex.Exit();
     }
 
-    private void Lend()
+    private void RunLender()
     {
         Scheduling.TryRaise();
         _mutex.Enter();
         // Sleep for slightly less than a period. If the lender resumed waiting only after the owner's next check, a
         // busy owner would inherit realtime priority for a whole period.
-        while (!_isOver) _mutex.ExitFor(Period - 1);
+        while (!_isDisposed) _mutex.ExitFor(PeriodMilliseconds - 1);
         _mutex.Exit();
     }
 }

@@ -19,7 +19,7 @@ internal sealed partial class SystemGate : IGate
     // Pinned, because the kernel knows it by its address. It needs at most 32 bytes.
     private readonly long[] _semaphore = GC.AllocateArray<long>(8, pinned: true);
     private readonly Poller? _poller;
-    private bool _isWaitedAt;
+    private bool _hasWaiter;
     private bool _isPulsed;
 
     /// <param name="poller">If given, replaces the semaphore, so that activity on its sockets also ends a wait.</param>
@@ -32,10 +32,10 @@ internal sealed partial class SystemGate : IGate
     public void Enter() => _mutex.Enter();
 
     /// <summary>Enters the gate until the result is disposed. A thread must not enter twice.</summary>
-    public Held Hold()
+    public Scope Hold()
     {
         Enter();
-        return new Held(this);
+        return new Scope(this);
     }
 
     /// <summary>
@@ -43,25 +43,25 @@ internal sealed partial class SystemGate : IGate
     /// </summary>
     public void Exit()
     {
-        var wakes = _isPulsed && _isWaitedAt;
-        if (wakes) _isWaitedAt = false;
+        var mustWakeWaiter = _isPulsed && _hasWaiter;
+        if (mustWakeWaiter) _hasWaiter = false;
         _isPulsed = false;
         _mutex.Exit();
-        if (!wakes) return;
+        if (!mustWakeWaiter) return;
         if (_poller is not null) _poller.Wake();
-        else Invariant.That(Post(_semaphore) == 0);
+        else Invariant.That(PostSemaphore(_semaphore) == 0);
     }
 
     /// <summary>Releases the lock and waits for a pulse. A signal may end the wait early.</summary>
     public void Wait(int milliseconds)
     {
-        _isWaitedAt = true;
+        _hasWaiter = true;
         _mutex.Exit();
         if (_poller is not null) _poller.Wait(milliseconds);
         else if (milliseconds < 0) _ = WaitSemaphore(_semaphore);
         else _ = WaitSemaphore(_semaphore, ClockReading.Monotonic, ClockReading.After(milliseconds));
         Enter();
-        _isWaitedAt = false;
+        _hasWaiter = false;
     }
 
     public void Pulse() => _isPulsed = true;
@@ -70,7 +70,7 @@ internal sealed partial class SystemGate : IGate
     private static partial int InitSemaphore(Span<long> semaphore, int isShared, uint value);
 
     [LibraryImport("libc", EntryPoint = "sem_post")]
-    private static partial int Post(Span<long> semaphore);
+    private static partial int PostSemaphore(Span<long> semaphore);
 
     [LibraryImport("libc", EntryPoint = "sem_wait")]
     private static partial int WaitSemaphore(Span<long> semaphore);
@@ -78,7 +78,7 @@ internal sealed partial class SystemGate : IGate
     [LibraryImport("libc", EntryPoint = "sem_clockwait")]
     private static partial int WaitSemaphore(Span<long> semaphore, int clock, in ClockReading deadline);
 
-    public readonly struct Held(SystemGate gate) : IDisposable
+    public readonly struct Scope(SystemGate gate) : IDisposable
     {
         public void Dispose() => gate.Exit();
     }

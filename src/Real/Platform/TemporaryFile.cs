@@ -11,7 +11,7 @@ internal static class TemporaryFile
     /// <summary>
     /// How many characters of the target's name are used, so that the whole name stays within 255 bytes.
     /// </summary>
-    private const int MaxLetters = 60;
+    private const int MaxNameCharacters = 60;
 
     /// <summary>
     /// The age at which a leftover is removed even if its process id is in use. In a container every run may have the
@@ -27,7 +27,7 @@ internal static class TemporaryFile
     {
         var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
         var name = Path.GetFileName(path);
-        var prefix = $".{string.Concat(name.EnumerateRunes().Take(MaxLetters))}.ocf-";
+        var prefix = $".{string.Concat(name.EnumerateRunes().Take(MaxNameCharacters))}.ocf-";
         RemoveLeftovers(folder, prefix);
         for (var number = 0; ; number++)
         {

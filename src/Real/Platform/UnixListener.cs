@@ -12,11 +12,11 @@ internal sealed partial class UnixListener : IDisposable
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly PeriodicTimer _checks = new(CheckInterval);
+    private readonly PeriodicTimer _checkTimer = new(CheckInterval);
     private readonly string _path;
-    private readonly bool _makesFolder;
+    private readonly bool _createsFolder;
     private volatile Socket _socket;
-    private FileId? _file;
+    private FileId? _boundFileId;
     private UnixFileMode? _mode;
     private bool _isDisposed;
 
@@ -25,21 +25,21 @@ internal sealed partial class UnixListener : IDisposable
     /// file belongs to a dead process.
     /// </summary>
     /// <param name="mode">Null leaves it to the umask.</param>
-    /// <param name="makesFolder">Whether to create a missing folder. Pass false if the folder's mode matters.</param>
-    public UnixListener(string path, UnixFileMode? mode = null, bool makesFolder = false)
+    /// <param name="createsFolder">Whether to create a missing folder. Pass false if the folder's mode matters.</param>
+    public UnixListener(string path, UnixFileMode? mode = null, bool createsFolder = false)
     {
         _path = path;
         _mode = mode;
-        _makesFolder = makesFolder;
+        _createsFolder = createsFolder;
         _socket = Bind();
-        _ = CheckAsync();
+        _ = MonitorFileAsync();
     }
 
     /// <summary>Receives a message when the socket has been recreated, or cannot be.</summary>
     public Action<string>? Warn { get; init; }
 
     /// <summary>Whether an exception is one with which creating the socket can be expected to fail.</summary>
-    public static bool IsFault(Exception fault) =>
+    public static bool IsBindError(Exception fault) =>
         fault is SocketException or IOException or UnauthorizedAccessException or ArgumentException;
 
     public void SetMode(UnixFileMode mode)
@@ -47,7 +47,7 @@ internal sealed partial class UnixListener : IDisposable
         lock (_lock)
         {
             _mode = mode;
-            if (IdOf(_path) == _file) ApplyMode();
+            if (GetFileId(_path) == _boundFileId) ApplyMode();
         }
     }
 
@@ -60,7 +60,8 @@ internal sealed partial class UnixListener : IDisposable
             {
                 return await socket.AcceptAsync(stop).ConfigureAwait(false);
             }
-            catch (Exception end) when (end is SocketException or ObjectDisposedException && socket != _socket)
+            catch (Exception exception)
+                when (exception is SocketException or ObjectDisposedException && socket != _socket)
             {
                 // The socket has been replaced, so accept on the new one.
             }
@@ -69,10 +70,10 @@ internal sealed partial class UnixListener : IDisposable
 
     public void Dispose()
     {
-        _checks.Dispose();
+        _checkTimer.Dispose();
         lock (_lock)
         {
-            if (!_isDisposed && _file is not null && IdOf(_path) == _file) Unlink(_path);
+            if (!_isDisposed && _boundFileId is not null && GetFileId(_path) == _boundFileId) Unlink(_path);
             _isDisposed = true;
             _socket.Dispose();
         }
@@ -82,13 +83,13 @@ internal sealed partial class UnixListener : IDisposable
     /// Returns a file's device and inode, or null if the file cannot be examined. A bound socket keeps its inode
     /// allocated, so no other file can reuse the number.
     /// </summary>
-    private static FileId? IdOf(string path)
+    private static FileId? GetFileId(string path)
     {
-        const int workingFolder = -100; // AT_FDCWD
-        const uint inode = 0x100; // STATX_INO
+        const int currentDirectory = -100; // AT_FDCWD
+        const uint inodeField = 0x100; // STATX_INO
         // struct statx, read as 64-bit words. Word 17 holds stx_dev_major and stx_dev_minor, and word 4 is stx_ino.
         Span<ulong> status = stackalloc ulong[32];
-        if (Describe(workingFolder, path, flags: 0, inode, status) < 0) return null;
+        if (Statx(currentDirectory, path, flags: 0, inodeField, status) < 0) return null;
         return new FileId(Device: status[17], Inode: status[4]);
     }
 
@@ -97,12 +98,12 @@ internal sealed partial class UnixListener : IDisposable
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
-            if (_makesFolder) Directory.CreateDirectory(Path.GetDirectoryName(_path) ?? "/");
+            if (_createsFolder) Directory.CreateDirectory(Path.GetDirectoryName(_path) ?? "/");
             File.Delete(_path);
             UnixListenerAddress.Bind(socket, _path);
             ApplyMode();
             socket.Listen();
-            _file = IdOf(_path);
+            _boundFileId = GetFileId(_path);
             return socket;
         }
         catch
@@ -118,34 +119,35 @@ internal sealed partial class UnixListener : IDisposable
     }
 
     /// <summary>Periodically recreates a removed socket. An error that repeats is reported only once.</summary>
-    private async Task CheckAsync()
+    private async Task MonitorFileAsync()
     {
-        string? last = null;
-        while (await _checks.WaitForNextTickAsync().ConfigureAwait(false))
+        string? previousError = null;
+        while (await _checkTimer.WaitForNextTickAsync().ConfigureAwait(false))
         {
-            string? why = null;
+            string? error = null;
             try
             {
-                if (TryRenew()) Warn?.Invoke($"the socket {_path} was removed, and is made again");
+                if (RecreateIfRemoved()) Warn?.Invoke($"the socket {_path} was removed, and is made again");
             }
-            catch (Exception fault) when (IsFault(fault))
+            catch (Exception fault) when (IsBindError(fault))
             {
-                why = fault.Message;
-                if (why != last) Warn?.Invoke($"the socket {_path} was removed, and cannot be made again: {why}");
+                error = fault.Message;
+                if (error != previousError)
+                    Warn?.Invoke($"the socket {_path} was removed, and cannot be made again: {error}");
             }
 
-            last = why;
+            previousError = error;
         }
     }
 
     /// <summary>Binds a new socket if the file is missing or was replaced. Returns whether it did so.</summary>
-    private bool TryRenew()
+    private bool RecreateIfRemoved()
     {
         lock (_lock)
         {
-            if (_isDisposed || (IdOf(_path) is { } found && found == _file)) return false;
+            if (_isDisposed || (GetFileId(_path) is { } found && found == _boundFileId)) return false;
             // Without this check, two processes with the same path would keep taking it from each other.
-            if (IsAnswered()) throw new IOException("another process listens there");
+            if (HasListener()) throw new IOException("another process listens there");
             var previous = _socket;
             _socket = Bind();
             previous.Dispose();
@@ -153,13 +155,13 @@ internal sealed partial class UnixListener : IDisposable
         }
     }
 
-    private bool IsAnswered()
+    private bool HasListener()
     {
-        using var trial = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        trial.Blocking = false;
+        using var client = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        client.Blocking = false;
         try
         {
-            trial.Connect(new UnixDomainSocketEndPoint(_path));
+            client.Connect(new UnixDomainSocketEndPoint(_path));
             return true;
         }
         catch (SocketException fault)
@@ -170,7 +172,7 @@ internal sealed partial class UnixListener : IDisposable
     }
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<ulong> status);
+    private static partial int Statx(int folder, string path, int flags, uint wanted, Span<ulong> status);
 
     [LibraryImport("libc", EntryPoint = "unlink", StringMarshalling = StringMarshalling.Utf8)]
     private static partial void Unlink(string path);

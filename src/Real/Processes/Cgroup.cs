@@ -4,30 +4,31 @@ namespace Ocf.Real;
 internal sealed record Cgroup(string Folder)
 {
     /// <summary>The mount point of the cgroup2 file system, or null if it is not mounted.</summary>
-    private static readonly string? Mount = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
+    private static readonly string? MountPoint = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
         .FirstOrDefault(fields => fields is [_, _, "cgroup2", ..])?[1];
 
     /// <summary>The group of this process; null if the machine has none.</summary>
-    public static Cgroup? Own { get; } = FindOwn();
+    public static Cgroup? Current { get; } = FindCurrent();
 
     /// <summary>A group as <c>/proc/PID/cgroup</c> names it; null if the machine has none.</summary>
-    public static Cgroup? Named(string name) => Mount is null ? null : new Cgroup(Mount + name);
+    public static Cgroup? FromName(string name) => MountPoint is null ? null : new Cgroup(MountPoint + name);
 
-    public Cgroup Below(string name) => new(Path.Combine(Folder, name));
+    public Cgroup GetChild(string name) => new(Path.Combine(Folder, name));
 
     /// <summary>
     /// Creates the group. Returns false if that is not permitted, or if the kernel cannot kill a group (before Linux
     /// 5.14).
     /// </summary>
-    public bool TryCreate() => Try(() => Directory.CreateDirectory(Folder)) && File.Exists($"{Folder}/cgroup.kill");
+    public bool TryCreate() =>
+        TryFileOperation(() => Directory.CreateDirectory(Folder)) && File.Exists($"{Folder}/cgroup.kill");
 
     /// <summary>Removes this group and those below it, as far as they are empty. True if nothing is left.</summary>
     public bool TryRemove()
     {
         if (!Directory.Exists(Folder)) return true;
-        return Try(() =>
+        return TryFileOperation(() =>
         {
-            foreach (var below in Directory.GetDirectories(Folder)) new Cgroup(below).TryRemove();
+            foreach (var childFolder in Directory.GetDirectories(Folder)) new Cgroup(childFolder).TryRemove();
             Directory.Delete(Folder);
         });
     }
@@ -37,23 +38,23 @@ internal sealed record Cgroup(string Folder)
     /// </summary>
     public async Task<bool> KillAsync()
     {
-        Try(() => File.AppendAllText($"{Folder}/cgroup.kill", "1"));
-        var until = Environment.TickCount64 + RunningChild.Grace.TotalMilliseconds;
-        while (!TryRemove() && Environment.TickCount64 < until) await Task.Delay(1).ConfigureAwait(false);
+        TryFileOperation(() => File.AppendAllText($"{Folder}/cgroup.kill", "1"));
+        var deadline = Environment.TickCount64 + RunningChild.Grace.TotalMilliseconds;
+        while (!TryRemove() && Environment.TickCount64 < deadline) await Task.Delay(1).ConfigureAwait(false);
         return TryRemove();
     }
 
-    private static Cgroup? FindOwn()
+    private static Cgroup? FindCurrent()
     {
         const string groups = "/proc/self/cgroup";
-        if (Mount is null) return null;
+        if (MountPoint is null) return null;
         // The line for version 2 reads "0::/path/of/the/group".
-        var own = File.ReadLines(groups).FirstOrDefault(line => line.StartsWith("0::", StringComparison.Ordinal));
-        var folder = Mount + own?[3..];
+        var groupLine = File.ReadLines(groups).FirstOrDefault(line => line.StartsWith("0::", StringComparison.Ordinal));
+        var folder = MountPoint + groupLine?[3..];
         return File.Exists($"{folder}/cgroup.procs") ? new Cgroup(folder) : null;
     }
 
-    private static bool Try(Action change)
+    private static bool TryFileOperation(Action change)
     {
         try
         {

@@ -15,7 +15,7 @@ internal sealed record ChildSpec(
     /// <summary>
     /// How many bytes are kept from the end of its standard output, and likewise of its standard error.
     /// </summary>
-    public int MaxOutput { get; init; } = CappedOutput.Cap;
+    public int MaxOutput { get; init; } = CappedOutput.DefaultMaxBytes;
 
     public Launch Launch => new(Path, Arguments, Environment);
 }
@@ -35,10 +35,10 @@ internal enum ChildEnd
 /// <param name="Code">The exit code, or the signal.</param>
 internal sealed record ChildResult(ChildEnd End, int Code, string Output, string Error)
 {
-    private const int MaxLine = 300;
+    private const int MaxLineLength = 300;
 
     /// <summary>Debian's fence agents print this hint after the line that says what is wrong.</summary>
-    private const string HintAtUsage = "Please use '-h' for usage";
+    private const string UsageHint = "Please use '-h' for usage";
 
     /// <summary>The last line of <see cref="Error"/>, where programs say why they gave up; else empty.</summary>
     public string LastErrorLine
@@ -46,8 +46,8 @@ internal sealed record ChildResult(ChildEnd End, int Code, string Output, string
         get
         {
             var last = Error.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                .LastOrDefault(line => !line.EndsWith(HintAtUsage, StringComparison.Ordinal), "");
-            return PlainText.Line(last[..Math.Min(last.Length, MaxLine)]);
+                .LastOrDefault(line => !line.EndsWith(UsageHint, StringComparison.Ordinal), "");
+            return PlainText.CleanLine(last[..Math.Min(last.Length, MaxLineLength)]);
         }
     }
 }
@@ -56,10 +56,10 @@ internal sealed record ChildResult(ChildEnd End, int Code, string Output, string
 /// Keeps the last bytes of a child's output. Earlier output is still read, so that a full pipe cannot block the child,
 /// and is then dropped.
 /// </summary>
-internal sealed class CappedOutput(int cap)
+internal sealed class CappedOutput(int maxBytes)
 {
     /// <summary>The default limit in bytes, which is enough for a program's final messages.</summary>
-    public const int Cap = 64 << 10;
+    public const int DefaultMaxBytes = 64 << 10;
 
     private readonly MemoryStream _bytes = new();
 
@@ -67,15 +67,15 @@ internal sealed class CappedOutput(int cap)
     {
         _bytes.Write(bytes);
         // Trim only at twice the limit, so that the bytes are not copied on every write.
-        if (_bytes.Length < 2 * cap) return;
-        var end = _bytes.GetBuffer().AsSpan((int)_bytes.Length - cap, cap).ToArray();
+        if (_bytes.Length < 2 * maxBytes) return;
+        var tail = _bytes.GetBuffer().AsSpan((int)_bytes.Length - maxBytes, maxBytes).ToArray();
         _bytes.SetLength(0);
-        _bytes.Write(end);
+        _bytes.Write(tail);
     }
 
     public override string ToString()
     {
-        var length = (int)Math.Min(cap, _bytes.Length);
+        var length = (int)Math.Min(maxBytes, _bytes.Length);
         return System.Text.Encoding.UTF8.GetString(_bytes.GetBuffer(), (int)_bytes.Length - length, length);
     }
 }

@@ -26,11 +26,11 @@ internal sealed partial class ChildNotes(string dataDirectory)
     /// <summary>
     /// The note of a child that has not yet executed its program. It lacks the process id and start time.
     /// </summary>
-    private readonly string _note = $"OCF_RUNNER={IdentityOf(dataDirectory)}";
+    private readonly string _note = $"OCF_RUNNER={GetDirectoryId(dataDirectory)}";
 
     /// <summary>Returns the specification with a prologue that marks the child before the program runs.</summary>
     public ChildSpec WithNote(ChildSpec spec) =>
-        Prologue.Before(spec, Script) with { Environment = [.. spec.Environment, _note] };
+        Prologue.Prepend(spec, Script) with { Environment = [.. spec.Environment, _note] };
 
     /// <summary>
     /// Kills each session whose marked leader still runs, and waits until it is gone. If the leader has exited, the
@@ -41,15 +41,16 @@ internal sealed partial class ChildNotes(string dataDirectory)
     {
         // Read with a timeout: the environment of an unrelated process that hangs on a lost file system may block
         // forever.
-        var leaders = ProcessEntry.All().FindAll(each => each.Id == each.Session);
-        var reads = leaders.ConvertAll(each => Task.Run(() => IsNoted(each) ? each : null));
+        var leaders = ProcessEntry.ListAll().FindAll(each => each.Id == each.Session);
+        var reads = leaders.ConvertAll(each => Task.Run(() => HasNote(each) ? each : null));
         Task.WhenAll(reads).Wait(Timeout);
-        var noted = reads.Where(each => each.IsCompleted).Select(each => each.Result).Concat(ReadFiles());
-        return noted.OfType<ProcessEntry>().Count(EndSession);
+        var markedLeaders =
+            reads.Where(each => each.IsCompleted).Select(each => each.Result).Concat(ReadLegacyNoteFiles());
+        return markedLeaders.OfType<ProcessEntry>().Count(KillSession);
     }
 
     /// <summary>Whether the environment of a process has a note that identifies this very process.</summary>
-    private bool IsNoted(ProcessEntry process)
+    private bool HasNote(ProcessEntry process)
     {
         try
         {
@@ -66,7 +67,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
     /// Reads the notes of releases up to 0.2.0, which were files named after the boot id, with the child's line from
     /// /proc.
     /// </summary>
-    private List<ProcessEntry?> ReadFiles()
+    private List<ProcessEntry?> ReadLegacyNoteFiles()
     {
         var folder = Path.Combine(dataDirectory, "running");
         if (!Directory.Exists(folder)) return [];
@@ -75,19 +76,19 @@ internal sealed partial class ChildNotes(string dataDirectory)
     }
 
     /// <summary>Kills every process of a session and waits. Returns false if its leader had already exited.</summary>
-    private static bool EndSession(ProcessEntry leader)
+    private static bool KillSession(ProcessEntry leader)
     {
         if (!IsAlive(leader)) return false;
 
         // Stop the leader so that it starts nothing more. Kill it last, because while it exists its id cannot be
         // reused.
         _ = Libc.Signal(leader.Id, Libc.Stop);
-        var until = Environment.TickCount64 + Timeout.TotalMilliseconds;
+        var deadline = Environment.TickCount64 + Timeout.TotalMilliseconds;
         while (IsAlive(leader))
         {
-            var others = ProcessEntry.All().Where(each => each.Session == leader.Id && each.Id != leader.Id);
+            var others = ProcessEntry.ListAll().Where(each => each.Session == leader.Id && each.Id != leader.Id);
             ProcessEntry.Signal(others.DefaultIfEmpty(leader).Select(each => each.Id), ProcessEntry.Kill);
-            if (Environment.TickCount64 > until)
+            if (Environment.TickCount64 > deadline)
                 throw new StoreFault($"process {leader.Id}, an agent of the previous incarnation, cannot be killed");
             Thread.Sleep(1);
         }
@@ -101,18 +102,18 @@ internal sealed partial class ChildNotes(string dataDirectory)
     /// Identifies a directory by device and inode. A path would not do: a directory can have many paths, and one path
     /// can mean different directories in two containers.
     /// </summary>
-    private static string IdentityOf(string directory)
+    private static string GetDirectoryId(string directory)
     {
-        const int workingFolder = -100; // AT_FDCWD
-        const uint inode = 0x100; // STATX_INO
+        const int currentDirectory = -100; // AT_FDCWD
+        const uint inodeField = 0x100; // STATX_INO
         // struct statx, read as 64-bit words. Word 17 holds stx_dev_major and stx_dev_minor, and word 4 is stx_ino.
         Span<ulong> status = stackalloc ulong[32];
         var fullPath = Directory.CreateDirectory(directory).FullName;
-        if (Describe(workingFolder, fullPath, flags: 0, inode, status) != 0)
+        if (Statx(currentDirectory, fullPath, flags: 0, inodeField, status) != 0)
             throw new IOException($"{directory}: {Marshal.GetLastPInvokeErrorMessage()}");
         return $"{status[17]:x}.{status[4]:x}";
     }
 
     [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<ulong> status);
+    private static partial int Statx(int folder, string path, int flags, uint wanted, Span<ulong> status);
 }

@@ -17,10 +17,10 @@ internal sealed class ChildRunner : IDisposable
     private const int StartsPerTurn = 8;
 
     /// <summary>How often, in milliseconds, dead orphans are reaped if this process adopts them.</summary>
-    private const int OrphanPoll = 100;
+    private const int OrphanPollMilliseconds = 100;
 
     /// <summary>A running child has four poll entries, in this order: its exit, stdout, stderr and stdin.</summary>
-    private const int EntriesOfRunning = 4;
+    private const int PollEntriesPerChild = 4;
 
     private readonly object _gate = new();
     private readonly Queue<Job> _waiting = new();
@@ -28,10 +28,10 @@ internal sealed class ChildRunner : IDisposable
     private readonly List<(RunningChild Child, Action<ChildResult> Done)> _running = [];
 
     // Children that were killed and reported as timed out, but have not exited yet.
-    private readonly List<RunningChild> _givenUp = [];
-    private readonly List<Libc.PollEntry> _polled = [];
+    private readonly List<RunningChild> _abandoned = [];
+    private readonly List<Libc.PollEntry> _pollEntries = [];
     private readonly byte[] _buffer = new byte[8192];
-    private readonly bool _adopts;
+    private readonly bool _adoptsOrphans;
     private readonly ChildNotes? _notes;
     private readonly Func<int, int, int> _signal;
 
@@ -41,22 +41,22 @@ internal sealed class ChildRunner : IDisposable
     private readonly Thread _thread;
     private bool _stopping;
 
-    /// <param name="adopts">
+    /// <param name="adoptsOrphans">
     /// Whether orphans become children of this process, as with process 1 of a container. They must be reaped, or a
     /// dead service looks alive to an agent that asks for its process id.
     /// </param>
     /// <param name="notes">Marks the children so that the next incarnation can kill them; null to mark none.</param>
     /// <param name="signal">Sends a signal to a process; null to use kill(2).</param>
-    public ChildRunner(bool adopts = false, ChildNotes? notes = null, Func<int, int, int>? signal = null)
+    public ChildRunner(bool adoptsOrphans = false, ChildNotes? notes = null, Func<int, int, int>? signal = null)
     {
-        _adopts = adopts;
+        _adoptsOrphans = adoptsOrphans;
         _notes = notes;
         _signal = signal ?? Libc.Signal;
-        Span<int> ends = stackalloc int[2];
-        if (Libc.Pipe(ends, Libc.CloseOnExec | Libc.NonBlocking) != 0)
+        Span<int> pipeEnds = stackalloc int[2];
+        if (Libc.Pipe(pipeEnds, Libc.CloseOnExec | Libc.NonBlocking) != 0)
             throw new IOException(Marshal.GetLastPInvokeErrorMessage());
-        _wakeRead = ends[0];
-        _wakeWrite = ends[1];
+        _wakeRead = pipeEnds[0];
+        _wakeWrite = pipeEnds[1];
         _thread = new Thread(Loop) { Name = "children", IsBackground = true };
         _thread.Start();
     }
@@ -69,7 +69,8 @@ internal sealed class ChildRunner : IDisposable
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
         // This process has raised its limit on open files, so give the child the original soft limit.
-        if (DescriptorLimit.ForChildren is { } soft) spec = Prologue.Before(spec, $"ulimit -Sn {soft} 2> /dev/null");
+        if (DescriptorLimit.ForChildren is { } softLimit)
+            spec = Prologue.Prepend(spec, $"ulimit -Sn {softLimit} 2> /dev/null");
         var job = new Job(_notes?.WithNote(spec) ?? spec, done);
         var queue = spec.IsUrgent ? _urgent : _waiting;
         lock (_gate) queue.Enqueue(job);
@@ -100,9 +101,9 @@ internal sealed class ChildRunner : IDisposable
     private void Loop()
     {
         Scheduling.Reset();
-        while (!StopAsked())
+        while (!IsStopRequested())
         {
-            StartWaiting();
+            StartQueuedJobs();
             Poll();
         }
 
@@ -110,14 +111,14 @@ internal sealed class ChildRunner : IDisposable
         while (_running.Count > 0) Poll();
     }
 
-    private bool StopAsked()
+    private bool IsStopRequested()
     {
         lock (_gate) return _stopping;
     }
 
-    private void StartWaiting()
+    private void StartQueuedJobs()
     {
-        for (var turn = 0; turn < StartsPerTurn; turn++)
+        for (var started = 0; started < StartsPerTurn; started++)
         {
             Job next;
             lock (_gate)
@@ -138,39 +139,39 @@ internal sealed class ChildRunner : IDisposable
     /// </summary>
     private void Poll()
     {
-        _polled.Clear();
-        Watch(_wakeRead, Libc.Readable);
-        var timeout = _adopts ? OrphanPoll : Timeout.Infinite;
+        _pollEntries.Clear();
+        AddPollEntry(_wakeRead, Libc.Readable);
+        var timeout = _adoptsOrphans ? OrphanPollMilliseconds : Timeout.Infinite;
         foreach (var (child, _) in _running)
         {
-            Watch(child.Handle, Libc.Readable);
-            Watch(child.Output, Libc.Readable);
-            Watch(child.Error, Libc.Readable);
-            Watch(child.Input, Libc.Writable);
-            var left = child.UntilDeadline();
-            timeout = timeout < 0 ? left : Math.Min(timeout, left);
+            AddPollEntry(child.Handle, Libc.Readable);
+            AddPollEntry(child.Output, Libc.Readable);
+            AddPollEntry(child.Error, Libc.Readable);
+            AddPollEntry(child.Input, Libc.Writable);
+            var untilDeadline = child.MillisecondsUntilDeadline();
+            timeout = timeout < 0 ? untilDeadline : Math.Min(timeout, untilDeadline);
         }
 
-        foreach (var child in _givenUp) Watch(child.Handle, Libc.Readable);
-        var polled = CollectionsMarshal.AsSpan(_polled);
+        foreach (var child in _abandoned) AddPollEntry(child.Handle, Libc.Readable);
+        var polled = CollectionsMarshal.AsSpan(_pollEntries);
         _ = Libc.Poll(polled, (nuint)polled.Length, timeout);
         if (polled[0].ReturnedEvents != 0) _ = Libc.Read(_wakeRead, _buffer, (nuint)_buffer.Length);
         // Reap the abandoned children first, because serving the running ones can add to that list.
-        ReapGivenUp(polled[(1 + _running.Count * EntriesOfRunning)..]);
-        Serve(polled[1..]);
-        if (_adopts) ReapOrphans();
+        ReapAbandoned(polled[(1 + _running.Count * PollEntriesPerChild)..]);
+        HandleChildEvents(polled[1..]);
+        if (_adoptsOrphans) ReapOrphans();
     }
 
-    private void Watch(int descriptor, short wanted) =>
-        _polled.Add(new Libc.PollEntry { Descriptor = descriptor, Wanted = wanted });
+    private void AddPollEntry(int descriptor, short events) =>
+        _pollEntries.Add(new Libc.PollEntry { Descriptor = descriptor, RequestedEvents = events });
 
-    private void Serve(ReadOnlySpan<Libc.PollEntry> polled)
+    private void HandleChildEvents(ReadOnlySpan<Libc.PollEntry> polled)
     {
         // From the last to the first, so that removing a finished one does not shift those still to serve.
         for (var i = _running.Count - 1; i >= 0; i--)
         {
             var (child, done) = _running[i];
-            var entries = polled.Slice(i * EntriesOfRunning, EntriesOfRunning);
+            var entries = polled.Slice(i * PollEntriesPerChild, PollEntriesPerChild);
             var hasExited = entries[0].ReturnedEvents != 0;
             if (entries[1].ReturnedEvents != 0) child.OnOutput(_buffer);
             if (entries[2].ReturnedEvents != 0) child.OnError(_buffer);
@@ -178,24 +179,24 @@ internal sealed class ChildRunner : IDisposable
             if (hasExited)
             {
                 _running.RemoveAt(i);
-                done(Prologue.Judge(child.Finish(_buffer)));
+                done(Prologue.TranslateShellError(child.Finish(_buffer)));
             }
             else if (child.EnforceDeadline())
             {
                 _running.RemoveAt(i);
-                _givenUp.Add(child);
+                _abandoned.Add(child);
                 done(child.GiveUp(_buffer));
             }
         }
     }
 
-    private void ReapGivenUp(ReadOnlySpan<Libc.PollEntry> polled)
+    private void ReapAbandoned(ReadOnlySpan<Libc.PollEntry> polled)
     {
-        for (var i = _givenUp.Count - 1; i >= 0; i--)
+        for (var i = _abandoned.Count - 1; i >= 0; i--)
         {
             if (polled[i].ReturnedEvents == 0) continue;
-            _ = _givenUp[i].Reap();
-            _givenUp.RemoveAt(i);
+            _ = _abandoned[i].Reap();
+            _abandoned.RemoveAt(i);
         }
     }
 
@@ -207,17 +208,17 @@ internal sealed class ChildRunner : IDisposable
     {
         while (Libc.PeekDead() is > 0 and var process)
         {
-            if (IsOurs(process)) return;
+            if (IsTrackedChild(process)) return;
             _ = Libc.Wait(process, out _, Libc.WaitNoHang);
         }
     }
 
-    private bool IsOurs(int process)
+    private bool IsTrackedChild(int process)
     {
         foreach (var (child, _) in _running)
             if (child.Process == process)
                 return true;
-        foreach (var child in _givenUp)
+        foreach (var child in _abandoned)
             if (child.Process == process)
                 return true;
         return false;

@@ -21,10 +21,10 @@ internal static class Confinement
 
     /// <summary>Returns the specification with a shell prologue that applies the group, limits and user.</summary>
     /// <param name="group">Null to stay in the control group of the node.</param>
-    public static ChildSpec Of(ChildSpec spec, ProcessOptions options, Cgroup? group)
+    public static ChildSpec Apply(ChildSpec spec, ProcessOptions options, Cgroup? group)
     {
         if (group is null && options is { User: "", Limits: [] }) return spec;
         var limits = string.Join(' ', options.Limits.Select(each => $"--{each.Key}={each.Value}"));
-        return Prologue.Before(spec, Script, group?.Folder ?? "", limits, options.User);
+        return Prologue.Prepend(spec, Script, group?.Folder ?? "", limits, options.User);
     }
 }

@@ -9,7 +9,7 @@ internal sealed record ResolvedParameters(
     IReadOnlyList<KeyValuePair<string, string>> All, IReadOnlyList<string> Secrets, string? Fault = null)
 {
     /// <summary>The minimum length of a secret that is redacted. A shorter value would match unrelated text.</summary>
-    public const int MinRedacted = 4;
+    public const int MinRedactedLength = 4;
 
     /// <summary>Removes the secrets from an agent's output, which ends up in the log and the status.</summary>
     public ChildResult Redact(ChildResult result) =>
@@ -19,7 +19,7 @@ internal sealed record ResolvedParameters(
     {
         // Replace the longest first, because one secret may contain another.
         var secrets = Secrets.Select(PlainText.Clean)
-            .Where(secret => secret.Length >= MinRedacted)
+            .Where(secret => secret.Length >= MinRedactedLength)
             .OrderByDescending(secret => secret.Length);
         foreach (var secret in secrets) text = text.Replace(secret, ParameterName.Redacted, StringComparison.Ordinal);
         return text;
@@ -36,17 +36,18 @@ internal sealed class ParameterFiles
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<string, string> _last = new();
+    private readonly ConcurrentDictionary<string, string> _lastContentByPath = new();
 
     // At most one read per path is in progress, so that a hung file system blocks only one thread for it.
     private readonly Dictionary<string, Task<string>> _reads = [];
 
     /// <summary>Replaces each parameter that names a file by the file's content, and passes on the result.</summary>
-    /// <param name="then">Called at once if no file is named, else on another thread.</param>
-    public void Resolve(IReadOnlyList<KeyValuePair<string, string>> given, Action<ResolvedParameters> then)
+    /// <param name="onResolved">Called at once if no file is named, else on another thread.</param>
+    public void Resolve(IReadOnlyList<KeyValuePair<string, string>> parameters, Action<ResolvedParameters> onResolved)
     {
-        if (!given.Any(each => ParameterName.IsFromFile(each.Key))) then(new ResolvedParameters(given, Secrets: []));
-        else _ = Task.Run(async () => then(await ResolveAsync(given)));
+        if (!parameters.Any(each => ParameterName.IsFromFile(each.Key)))
+            onResolved(new ResolvedParameters(parameters, Secrets: []));
+        else _ = Task.Run(async () => onResolved(await ResolveAsync(parameters)));
     }
 
     /// <summary>Reads a parameter file, and returns its content without the final line break.</summary>
@@ -70,27 +71,27 @@ internal sealed class ParameterFiles
         }
     }
 
-    private async Task<ResolvedParameters> ResolveAsync(IReadOnlyList<KeyValuePair<string, string>> given)
+    private async Task<ResolvedParameters> ResolveAsync(IReadOnlyList<KeyValuePair<string, string>> parameters)
     {
-        var all = given.Where(each => !ParameterName.IsFromFile(each.Key)).ToList();
+        var resolved = parameters.Where(each => !ParameterName.IsFromFile(each.Key)).ToList();
         var secrets = new List<string>();
-        foreach (var (name, path) in given.Where(each => ParameterName.IsFromFile(each.Key)))
+        foreach (var (name, path) in parameters.Where(each => ParameterName.IsFromFile(each.Key)))
         {
             try
             {
-                _last[path] = await BeginRead(path).WaitAsync(Timeout);
+                _lastContentByPath[path] = await BeginRead(path).WaitAsync(Timeout);
             }
             catch (Exception fault) when (fault is IOException or TimeoutException)
             {
-                if (!_last.ContainsKey(path))
+                if (!_lastContentByPath.ContainsKey(path))
                     return new ResolvedParameters(All: [], Secrets: [], $"{name}: {fault.Message}");
             }
 
-            secrets.Add(_last[path]);
-            all.Add(new(ParameterName.ForAgent(name), secrets[^1]));
+            secrets.Add(_lastContentByPath[path]);
+            resolved.Add(new(ParameterName.ForAgent(name), secrets[^1]));
         }
 
-        return new ResolvedParameters(all, secrets);
+        return new ResolvedParameters(resolved, secrets);
     }
 
     private Task<string> BeginRead(string path)

@@ -11,7 +11,7 @@ namespace Ocf.Real;
 internal static class ParameterMask
 {
     /// <summary>A message of this length may have been cut in the middle of a value.</summary>
-    private const int ShortestCut = 300;
+    private const int MinTruncatedLength = 300;
 
     private const int MaxLength = 400;
 
@@ -19,23 +19,23 @@ internal static class ParameterMask
     public static string Apply(string message, IReadOnlyList<KeyValuePair<string, string>> parameters)
     {
         if (message == "") return "";
-        var values = parameters.SelectMany(each => ValuesOf(each.Key, each.Value))
+        var values = parameters.SelectMany(each => GetValuesToMask(each.Key, each.Value))
             .OrderByDescending(each => each.Text.Length).ToList();
         var masked = new StringBuilder();
         // Values may overlap, so the search goes on within a match.
         var hiddenUntil = 0;
-        for (var at = 0; at < message.Length && masked.Length < MaxLength; at++)
+        for (var position = 0; position < message.Length && masked.Length < MaxLength; position++)
         {
-            var found = values.Find(each => each.IsAt(message, at));
-            if (at >= hiddenUntil) masked.Append(found?.Mask ?? $"{message[at]}");
-            if (found is not null) hiddenUntil = Math.Max(hiddenUntil, at + found.Text.Length);
+            var found = values.Find(each => each.MatchesAt(message, position));
+            if (position >= hiddenUntil) masked.Append(found?.Mask ?? $"{message[position]}");
+            if (found is not null) hiddenUntil = Math.Max(hiddenUntil, position + found.Text.Length);
         }
 
         return masked.ToString();
     }
 
     /// <summary>Returns the texts to hide for one parameter, each with the mask that replaces it.</summary>
-    private static IEnumerable<Value> ValuesOf(string name, string value)
+    private static IEnumerable<Value> GetValuesToMask(string name, string value)
     {
         var mayBeShown = value is "true" or "false"
             || name.StartsWith("pcmk_", StringComparison.Ordinal)
@@ -44,7 +44,7 @@ internal static class ParameterMask
         // Normalise the value like the message, which has had its control characters removed.
         value = PlainText.Clean(value).Replace('\t', ' ');
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
-            if (line.Length >= ResolvedParameters.MinRedacted || ParameterName.IsPassword(name))
+            if (line.Length >= ResolvedParameters.MinRedactedLength || ParameterName.IsPassword(name))
                 yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");
         foreach (var secret in Secrets.Within(value)) yield return new(secret, ParameterName.Redacted);
     }
@@ -55,16 +55,18 @@ internal static class ParameterMask
         /// Returns whether the value occurs at that position. Only a secret matches inside a word, so the value
         /// <c>data</c> does not match in "database".
         /// </summary>
-        public bool IsAt(string message, int at)
+        public bool MatchesAt(string message, int position)
         {
-            var rest = message.AsSpan(at);
+            var rest = message.AsSpan(position);
             // At the end of a message that may have been truncated, the beginning of the value counts as a match.
-            if (!rest.StartsWith(Text)) return message.Length >= ShortestCut && Text.AsSpan().StartsWith(rest);
-            var isLongSecret = Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedacted;
-            return isLongSecret || (IsBoundary(message, at) && IsBoundary(message, at + Text.Length));
+            if (!rest.StartsWith(Text)) return message.Length >= MinTruncatedLength && Text.AsSpan().StartsWith(rest);
+            var isLongSecret = Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedactedLength;
+            return isLongSecret
+                || (IsWordBoundary(message, position) && IsWordBoundary(message, position + Text.Length));
         }
 
-        private static bool IsBoundary(string text, int at) =>
-            at == 0 || at == text.Length || !char.IsLetterOrDigit(text[at - 1]) || !char.IsLetterOrDigit(text[at]);
+        private static bool IsWordBoundary(string text, int position) =>
+            position == 0 || position == text.Length || !char.IsLetterOrDigit(text[position - 1])
+                || !char.IsLetterOrDigit(text[position]);
     }
 }

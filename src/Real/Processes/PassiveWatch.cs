@@ -6,7 +6,7 @@ namespace Ocf.Real;
 /// </summary>
 internal abstract class PassiveWatch : IDisposable
 {
-    protected const int PauseMilliseconds = 200;
+    protected const int PollMilliseconds = 200;
 
     private const int StackBytes = 256 << 10;
 
@@ -18,8 +18,8 @@ internal abstract class PassiveWatch : IDisposable
     public void Dispose() => _isOver = true;
 
     /// <summary>Starts the thread of the watch, and returns this watch.</summary>
-    /// <param name="ended">Called at most once, on the thread of the watch.</param>
-    public PassiveWatch Begin(Action ended)
+    /// <param name="onDisappeared">Called at most once, on the thread of the watch.</param>
+    public PassiveWatch Start(Action onDisappeared)
     {
         new Thread(Run, StackBytes) { Name = "watch", IsBackground = true }.Start();
         return this;
@@ -28,7 +28,7 @@ internal abstract class PassiveWatch : IDisposable
         {
             Wait();
             var wasDisposed = Interlocked.Exchange(ref _isOver, true);
-            if (!wasDisposed) ended();
+            if (!wasDisposed) onDisappeared();
         }
     }
 

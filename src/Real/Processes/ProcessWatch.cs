@@ -11,25 +11,25 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
     protected override void Wait()
     {
         // A daemon may write its file a moment after its agent has ended.
-        var process = Open();
-        while (process < 0 && !IsOver)
+        var pidfd = OpenPidfd();
+        while (pidfd < 0 && !IsOver)
         {
-            Thread.Sleep(PauseMilliseconds);
-            process = Open();
+            Thread.Sleep(PollMilliseconds);
+            pidfd = OpenPidfd();
         }
-        while (process >= 0)
+        while (pidfd >= 0)
         {
-            if (!IsOver && !HasEnded(process, PauseMilliseconds)) continue;
-            _ = Libc.Close(process);
+            if (!IsOver && !WaitForExit(pidfd, PollMilliseconds)) continue;
+            _ = Libc.Close(pidfd);
             // Read the pid file again, because a daemon that hands over to a successor has not failed.
-            process = IsOver ? -1 : Open();
+            pidfd = IsOver ? -1 : OpenPidfd();
         }
     }
 
     /// <summary>
     /// Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.
     /// </summary>
-    private int Open()
+    private int OpenPidfd()
     {
         // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a
         // watchdog, which resets the machine once root has opened and closed it.
@@ -41,14 +41,15 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         _ = Libc.Close(file);
         var lineEnd = text.IndexOf((byte)'\n');
         if (lineEnd >= 0) text = text[..lineEnd];
-        var process = int.TryParse(text, CultureInfo.InvariantCulture, out var id)
+        var pidfd = int.TryParse(text, CultureInfo.InvariantCulture, out var id)
             ? Libc.OpenProcess(id, flags: 0)
             : -1;
-        if (process < 0 || !HasEnded(process, milliseconds: 0)) return process;
-        _ = Libc.Close(process);
+        if (pidfd < 0 || !WaitForExit(pidfd, milliseconds: 0)) return pidfd;
+        _ = Libc.Close(pidfd);
         return -1;
     }
 
-    private static bool HasEnded(int process, int milliseconds) =>
-        Libc.Poll([new Libc.PollEntry { Descriptor = process, Wanted = Libc.Readable }], count: 1, milliseconds) > 0;
+    private static bool WaitForExit(int pidfd, int milliseconds) =>
+        Libc.Poll(
+            [new Libc.PollEntry { Descriptor = pidfd, RequestedEvents = Libc.Readable }], count: 1, milliseconds) > 0;
 }

@@ -9,7 +9,7 @@ namespace Ocf.Real;
 internal static class Prologue
 {
     /// <summary>The shell's <c>$0</c>, which prefixes its error messages. No real program has this name.</summary>
-    public const string Shell = "ocf-runner";
+    public const string ShellName = "ocf-runner";
 
     /// <summary>
     /// Returns a specification that runs the given shell lines before the program. All prologues of a child share one
@@ -18,24 +18,25 @@ internal static class Prologue
     /// <param name="lines">
     /// Shell code that receives the values as its first arguments, and must shift them away.
     /// </param>
-    public static ChildSpec Before(ChildSpec spec, string lines, params string[] values)
+    public static ChildSpec Prepend(ChildSpec spec, string lines, params string[] values)
     {
         // If the child already has a prologue, prepend to its script. Its first three arguments are "-c", script, $0.
-        if (spec.Arguments is ["-c", var later, Shell, ..])
-            return spec with { Arguments = ["-c", $"{lines}\n{later}", Shell, .. values, .. spec.Arguments.Skip(3)] };
+        if (spec.Arguments is ["-c", var existingScript, ShellName, ..])
+            return spec with { Arguments =
+                ["-c", $"{lines}\n{existingScript}", ShellName, .. values, .. spec.Arguments.Skip(3)] };
         spec = ProtectVariables(spec);
         return spec with
         {
             Path = "/bin/sh",
-            Arguments = ["-c", $"{lines}\nexec \"$@\"", Shell, .. values, spec.Path, .. spec.Arguments],
+            Arguments = ["-c", $"{lines}\nexec \"$@\"", ShellName, .. values, spec.Path, .. spec.Arguments],
         };
     }
 
     /// <summary>
     /// Turns an error of the prologue's shell into a "not started" result, because the program itself never ran.
     /// </summary>
-    public static ChildResult Judge(ChildResult result) =>
-        result.End == ChildEnd.Exited && result.Error.StartsWith(Shell + ":", StringComparison.Ordinal)
+    public static ChildResult TranslateShellError(ChildResult result) =>
+        result.End == ChildEnd.Exited && result.Error.StartsWith(ShellName + ":", StringComparison.Ordinal)
             ? new ChildResult(ChildEnd.NotStarted, Code: 0, Output: "", result.Error.Trim())
             : result;
 
@@ -47,10 +48,10 @@ internal static class Prologue
     /// </summary>
     private static ChildSpec ProtectVariables(ChildSpec spec)
     {
-        string[] endangered =
+        string[] rejectedByShell =
             [.. spec.Environment.Where(line => !ParameterName.IsShellVariable(line.Split('=', 2)[0]))];
-        if (endangered.Length == 0) return spec;
-        string[] carriers = [.. endangered.Select((_, index) => $"OCF_CARRIER_{index}")];
+        if (rejectedByShell.Length == 0) return spec;
+        string[] carriers = [.. rejectedByShell.Select((_, index) => $"OCF_CARRIER_{index}")];
         var removals = carriers.Select(each => $"--unset={each}");
         var assignments = string.Join(' ', carriers.Select(each => $"${{{each}}}"));
         return spec with
@@ -58,7 +59,8 @@ internal static class Prologue
             Path = "/usr/bin/env",
             Arguments = [.. removals, "-S", assignments, spec.Path, .. spec.Arguments],
             Environment =
-                [.. spec.Environment.Except(endangered), .. carriers.Zip(endangered, (name, line) => $"{name}={line}")],
+                [.. spec.Environment.Except(rejectedByShell),
+                    .. carriers.Zip(rejectedByShell, (name, line) => $"{name}={line}")],
         };
     }
 }

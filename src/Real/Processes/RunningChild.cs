@@ -19,7 +19,7 @@ internal sealed class RunningChild
     /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    private const int BusyAttempts = 50;
+    private const int MaxSpawnAttempts = 50;
     private const int MaxWaitMilliseconds = 60_000;
     private const int MaxReadsPerDrain = 16;
 
@@ -34,9 +34,9 @@ internal sealed class RunningChild
     private readonly int _process;
     private readonly Func<int, int, int> _signal;
     private readonly TimeProvider _time;
-    private int _written;
+    private int _inputBytesWritten;
     private long _deadline;
-    private int _signalled;
+    private int _signalsSent;
     private bool _hasTimedOut;
 
     private RunningChild(
@@ -53,7 +53,7 @@ internal sealed class RunningChild
         Input = input;
         Output = output;
         Error = error;
-        _deadline = _time.GetTimestamp() + Ticks(spec.Timeout);
+        _deadline = _time.GetTimestamp() + ToTicks(spec.Timeout);
         if (_input.Length == 0) CloseInput();
     }
 
@@ -76,22 +76,22 @@ internal sealed class RunningChild
         ChildSpec spec, Func<int, int, int> signal, TimeProvider time, out string reason)
     {
         // Three pipes, for standard input, output and error. Each has its read end first, and then its write end.
-        Span<int> ends = stackalloc int[6];
-        ends.Fill(-1);
+        Span<int> pipeEnds = stackalloc int[6];
+        pipeEnds.Fill(-1);
         reason = "";
         for (var i = 0; i < 6; i += 2)
         {
-            if (Libc.Pipe(ends.Slice(i, 2), Libc.CloseOnExec) == 0) continue;
+            if (Libc.Pipe(pipeEnds.Slice(i, 2), Libc.CloseOnExec) == 0) continue;
             reason = Marshal.GetLastPInvokeErrorMessage();
-            CloseAll(ends);
+            CloseAll(pipeEnds);
             return null;
         }
 
-        var input = ends[0];
-        var output = ends[3];
-        var error = ends[5];
+        var childInput = pipeEnds[0];
+        var childOutput = pipeEnds[3];
+        var childError = pipeEnds[5];
         // The result is the process id, or a negative error number.
-        var process = RetryWhileBusy(() => Spawn.Detached(spec.Launch, input, output, error));
+        var process = RetryWhileBusy(() => Spawn.StartDetached(spec.Launch, childInput, childOutput, childError));
         var handle = process > 0 ? Libc.OpenProcess(process, flags: 0) : -1;
         if (process > 0 && handle < 0)
         {
@@ -104,14 +104,14 @@ internal sealed class RunningChild
         if (process <= 0) reason = Marshal.GetPInvokeErrorMessage(-process);
         if (handle < 0)
         {
-            CloseAll(ends);
+            CloseAll(pipeEnds);
             return null;
         }
 
-        CloseAll([input, output, error]);
-        foreach (var ours in (ReadOnlySpan<int>)[ends[1], ends[2], ends[4]])
-            _ = Libc.SetFlags(ours, Libc.SetStatusFlags, Libc.NonBlocking);
-        return new RunningChild(spec, signal, time, process, handle, ends[1], ends[2], ends[4]);
+        CloseAll([childInput, childOutput, childError]);
+        foreach (var parentEnd in (ReadOnlySpan<int>)[pipeEnds[1], pipeEnds[2], pipeEnds[4]])
+            _ = Libc.SetFlags(parentEnd, Libc.SetStatusFlags, Libc.NonBlocking);
+        return new RunningChild(spec, signal, time, process, handle, pipeEnds[1], pipeEnds[2], pipeEnds[4]);
     }
 
     /// <summary>
@@ -122,7 +122,7 @@ internal sealed class RunningChild
     public static int RetryWhileBusy(Func<int> spawn)
     {
         var process = spawn();
-        for (var attempt = 1; process == -Libc.ProgramBusy && attempt < BusyAttempts; attempt++)
+        for (var attempt = 1; process == -Libc.ProgramBusy && attempt < MaxSpawnAttempts; attempt++)
         {
             Thread.Sleep(1);
             process = spawn();
@@ -132,11 +132,11 @@ internal sealed class RunningChild
     }
 
     /// <summary>Milliseconds until <see cref="EnforceDeadline"/> has something to do.</summary>
-    public int UntilDeadline()
+    public int MillisecondsUntilDeadline()
     {
-        var left = _deadline - _time.GetTimestamp();
-        if (left <= 0) return 0;
-        var milliseconds = left * 1000 / _time.TimestampFrequency + 1;
+        var ticksLeft = _deadline - _time.GetTimestamp();
+        if (ticksLeft <= 0) return 0;
+        var milliseconds = ticksLeft * 1000 / _time.TimestampFrequency + 1;
         return (int)Math.Min(MaxWaitMilliseconds, milliseconds);
     }
 
@@ -147,11 +147,11 @@ internal sealed class RunningChild
     public bool EnforceDeadline()
     {
         if (_time.GetTimestamp() < _deadline) return false;
-        if (_signalled == KillSent) return true;
-        _ = _signal(-_process, _signalled == 0 ? Libc.Terminate : Libc.Kill);
-        _signalled++;
+        if (_signalsSent == KillSent) return true;
+        _ = _signal(-_process, _signalsSent == 0 ? Libc.Terminate : Libc.Kill);
+        _signalsSent++;
         _hasTimedOut = true;
-        _deadline = _time.GetTimestamp() + Ticks(Grace);
+        _deadline = _time.GetTimestamp() + ToTicks(Grace);
         return false;
     }
 
@@ -161,39 +161,39 @@ internal sealed class RunningChild
     public void Kill()
     {
         _ = _signal(-_process, Libc.Kill);
-        _signalled = KillSent;
-        _deadline = _time.GetTimestamp() + Ticks(Grace);
+        _signalsSent = KillSent;
+        _deadline = _time.GetTimestamp() + ToTicks(Grace);
     }
 
     public void OnWritable()
     {
-        var written = Libc.Write(Input, _input.AsSpan(_written), (nuint)(_input.Length - _written));
-        if (written > 0) _written += (int)written;
+        var written = Libc.Write(Input, _input.AsSpan(_inputBytesWritten), (nuint)(_input.Length - _inputBytesWritten));
+        if (written > 0) _inputBytesWritten += (int)written;
         var isClosed = written < 0 && Marshal.GetLastPInvokeError() is not (Libc.TryAgain or Libc.Interrupted);
-        if (isClosed || _written == _input.Length) CloseInput();
+        if (isClosed || _inputBytesWritten == _input.Length) CloseInput();
     }
 
     public void OnOutput(Span<byte> buffer)
     {
-        if (!Drain(Output, _output, buffer)) Output = Closed(Output);
+        if (!Drain(Output, _output, buffer)) Output = ClosePipe(Output);
     }
 
     public void OnError(Span<byte> buffer)
     {
-        if (!Drain(Error, _error, buffer)) Error = Closed(Error);
+        if (!Drain(Error, _error, buffer)) Error = ClosePipe(Error);
     }
 
     /// <summary>Reaps a child that has exited, reads its remaining output, and returns the result.</summary>
     public ChildResult Finish(Span<byte> buffer)
     {
         var status = Reap();
-        ReadLast(buffer);
+        DrainAndClosePipes(buffer);
         // A wait status has the terminating signal in its low seven bits, and the exit code in its second byte.
         var signal = status & 0x7f;
         var endWithoutTimeout = signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
         var end = _hasTimedOut ? ChildEnd.TimedOut : endWithoutTimeout;
         var code = signal != 0 ? signal : status >> 8 & 0xff;
-        return Result(end, code);
+        return CreateResult(end, code);
     }
 
     /// <summary>
@@ -202,8 +202,8 @@ internal sealed class RunningChild
     /// </summary>
     public ChildResult GiveUp(Span<byte> buffer)
     {
-        ReadLast(buffer);
-        return Result(ChildEnd.TimedOut, Libc.Kill);
+        DrainAndClosePipes(buffer);
+        return CreateResult(ChildEnd.TimedOut, Libc.Kill);
     }
 
     /// <summary>Reaps the child after its exit, and returns its wait status.</summary>
@@ -211,7 +211,7 @@ internal sealed class RunningChild
     {
         // Processes of the group that ignored the first signal must not outlive a timeout. The unreaped leader still
         // holds the group's id, so this cannot hit an unrelated process.
-        if (_signalled > 0) _ = _signal(-_process, Libc.Kill);
+        if (_signalsSent > 0) _ = _signal(-_process, Libc.Kill);
         int result;
         int status;
         do result = Libc.Wait(_process, out status, options: 0);
@@ -222,10 +222,10 @@ internal sealed class RunningChild
         return status;
     }
 
-    private ChildResult Result(ChildEnd end, int code) =>
+    private ChildResult CreateResult(ChildEnd end, int code) =>
         new(end, code, PlainText.Clean(_output.ToString()), PlainText.Clean(_error.ToString()));
 
-    private void ReadLast(Span<byte> buffer)
+    private void DrainAndClosePipes(Span<byte> buffer)
     {
         if (Output >= 0) OnOutput(buffer);
         if (Error >= 0) OnError(buffer);
@@ -236,22 +236,22 @@ internal sealed class RunningChild
     }
 
     /// <summary>Reads the available bytes without blocking. Returns false at end of file, or on an error.</summary>
-    private static bool Drain(int descriptor, CappedOutput into, Span<byte> buffer)
+    private static bool Drain(int descriptor, CappedOutput target, Span<byte> buffer)
     {
         // Bounded, so that a child that writes without end cannot starve the others.
-        for (var turn = 0; turn < MaxReadsPerDrain; turn++)
+        for (var reads = 0; reads < MaxReadsPerDrain; reads++)
         {
             var count = Libc.Read(descriptor, buffer, (nuint)buffer.Length);
             if (count == 0) return false;
             if (count < 0) return Marshal.GetLastPInvokeError() is Libc.TryAgain or Libc.Interrupted;
-            into.Add(buffer[..(int)count]);
+            target.Add(buffer[..(int)count]);
         }
 
         return true;
     }
 
     /// <summary>Closes the descriptor and returns -1, which the caller stores to mark the pipe as closed.</summary>
-    private static int Closed(int descriptor)
+    private static int ClosePipe(int descriptor)
     {
         _ = Libc.Close(descriptor);
         return -1;
@@ -264,7 +264,7 @@ internal sealed class RunningChild
                 _ = Libc.Close(descriptor);
     }
 
-    private long Ticks(TimeSpan span) => (long)(span.TotalSeconds * _time.TimestampFrequency);
+    private long ToTicks(TimeSpan span) => (long)(span.TotalSeconds * _time.TimestampFrequency);
 
-    private void CloseInput() => Input = Closed(Input);
+    private void CloseInput() => Input = ClosePipe(Input);
 }

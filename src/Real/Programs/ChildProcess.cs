@@ -14,7 +14,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed partial class ChildProcess
 {
-    private const int NoProgramFormat = 8; // ENOEXEC
+    private const int ExecFormatError = 8; // ENOEXEC
     private const int Interrupted = 4; // EINTR
     private const int CloseOnExec = 0x80000; // O_CLOEXEC
 
@@ -22,14 +22,14 @@ internal sealed partial class ChildProcess
     private const int SignalBits = 0x7f;
 
     private readonly int _id;
-    private readonly Task<int> _status;
+    private readonly Task<int> _waitStatus;
 
     private ChildProcess(int id)
     {
         _id = id;
         StartedAt = ProcessEntry.Find(id)?.Start ?? ulong.MaxValue;
-        _status = Task.Factory.StartNew(
-            () => Collect(id).Status, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        _waitStatus = Task.Factory.StartNew(
+            () => Reap(id).Status, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
 
     /// <summary>
@@ -37,58 +37,59 @@ internal sealed partial class ChildProcess
     /// </summary>
     public ulong StartedAt { get; }
 
-    public bool HasExited => _status.IsCompleted;
+    public bool HasExited => _waitStatus.IsCompleted;
 
     /// <summary>Whether a signal ended the process.</summary>
-    public bool WasKilled => HasExited && (_status.Result & SignalBits) != 0;
+    public bool WasKilled => HasExited && (_waitStatus.Result & SignalBits) != 0;
 
     /// <summary>Runs a command to its end, as a shell would, and returns its exit code.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
     public static int Run(params string[] command)
     {
-        var id = Start(Launch.Of(command));
-        return ExitCodeOf(Collect(id).Status);
+        var id = Start(Launch.ForCommand(command));
+        return ToExitCode(Reap(id).Status);
     }
 
-    /// <summary>Starts a child that shares this process's terminal. See <see cref="Spawn.Attached"/>.</summary>
+    /// <summary>Starts a child that shares this process's terminal. See <see cref="Spawn.StartAttached"/>.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
-    public static ChildProcess Attached(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
+    public static ChildProcess StartAttached(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
         new(Start(launch, descriptors));
 
     /// <summary>Starts an attached child with a pipe for its standard input.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
-    public static ChildProcess WithInput(Launch launch, out Stream input)
+    public static ChildProcess StartWithInput(Launch launch, out Stream input)
     {
-        var (read, written) = OpenPipe();
-        input = new AnonymousPipeClientStream(PipeDirection.Out, written);
-        using (read) return Attached(launch, (NumberOf(read), 0));
+        var (readEnd, writeEnd) = OpenPipe();
+        input = new AnonymousPipeClientStream(PipeDirection.Out, writeEnd);
+        using (readEnd) return StartAttached(launch, (GetDescriptorNumber(readEnd), 0));
     }
 
-    /// <summary>Starts a child in a new session, with empty input. See <see cref="Spawn.Detached"/>.</summary>
+    /// <summary>Starts a child in a new session, with empty input. See <see cref="Spawn.StartDetached"/>.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
-    public static ChildProcess Detached(Launch launch, out Stream output, out Stream error)
+    public static ChildProcess StartDetached(Launch launch, out Stream output, out Stream error)
     {
-        using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
-        var outputs = OpenPipe();
-        var errors = OpenPipe();
-        output = new AnonymousPipeClientStream(PipeDirection.In, outputs.Read);
-        error = new AnonymousPipeClientStream(PipeDirection.In, errors.Read);
-        int[] theirs = [NumberOf(nothing), NumberOf(outputs.Written), NumberOf(errors.Written)];
-        using (outputs.Written)
-        using (errors.Written)
-            return new ChildProcess(Start(launch, each => Spawn.Detached(each, theirs)));
+        using var emptyInput = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
+        var outputPipe = OpenPipe();
+        var errorPipe = OpenPipe();
+        output = new AnonymousPipeClientStream(PipeDirection.In, outputPipe.Read);
+        error = new AnonymousPipeClientStream(PipeDirection.In, errorPipe.Read);
+        int[] childDescriptors = [GetDescriptorNumber(emptyInput), GetDescriptorNumber(outputPipe.Written),
+            GetDescriptorNumber(errorPipe.Written)];
+        using (outputPipe.Written)
+        using (errorPipe.Written)
+            return new ChildProcess(Start(launch, each => Spawn.StartDetached(each, childDescriptors)));
     }
 
     /// <summary>Starts an attached child and returns its id, for a caller that reaps its children itself.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
     public static int Start(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
-        Start(launch, each => Spawn.Attached(each, descriptors));
+        Start(launch, each => Spawn.StartAttached(each, descriptors));
 
     /// <summary>
     /// Waits for the given child, or for any child if the argument is -1, and returns its id and wait status. If there
     /// is no such child, the id is negative and the status is that of a killed process.
     /// </summary>
-    public static (int Id, int Status) Collect(int child)
+    public static (int Id, int Status) Reap(int child)
     {
         while (true)
         {
@@ -103,7 +104,7 @@ internal sealed partial class ChildProcess
     /// Converts a wait status to an exit code as a shell does: 128 plus the signal number if a signal ended the
     /// process.
     /// </summary>
-    public static int ExitCodeOf(int status)
+    public static int ToExitCode(int status)
     {
         var signal = status & SignalBits;
         return signal != 0 ? 128 + signal : (status >> 8) & 0xff;
@@ -119,11 +120,11 @@ internal sealed partial class ChildProcess
         return (new SafePipeHandle(ends[0], ownsHandle: true), new SafePipeHandle(ends[1], ownsHandle: true));
     }
 
-    public static int NumberOf(SafeHandle descriptor) => (int)descriptor.DangerousGetHandle();
+    public static int GetDescriptorNumber(SafeHandle descriptor) => (int)descriptor.DangerousGetHandle();
 
     /// <summary>Waits for the process to exit, and returns its exit code.</summary>
     public async Task<int> WaitAsync(CancellationToken cancellation) =>
-        ExitCodeOf(await _status.WaitAsync(cancellation).ConfigureAwait(false));
+        ToExitCode(await _waitStatus.WaitAsync(cancellation).ConfigureAwait(false));
 
     /// <summary>
     /// Kills the process, its descendants and its process group. The descendants include children that left the group,
@@ -131,14 +132,14 @@ internal sealed partial class ChildProcess
     /// </summary>
     public void Kill()
     {
-        if (!HasExited) ProcessEntry.Signal([_id, .. ProcessEntry.Below(_id), -_id], ProcessEntry.Kill);
+        if (!HasExited) ProcessEntry.Signal([_id, .. ProcessEntry.GetDescendants(_id), -_id], ProcessEntry.Kill);
     }
 
     private static int Start(Launch launch, Func<Launch, int> spawn)
     {
         var id = spawn(launch);
         // Like a shell, run a file without "#!" as a shell script.
-        if (id == -NoProgramFormat) id = spawn(new("/bin/sh", [launch.Path, .. launch.Arguments], launch.Environment));
+        if (id == -ExecFormatError) id = spawn(new("/bin/sh", [launch.Path, .. launch.Arguments], launch.Environment));
         if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
         return id;
     }

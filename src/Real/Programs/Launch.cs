@@ -19,12 +19,12 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// Looks a command up as a shell would. Its environment is that of this process, plus the given variables.
     /// </summary>
     /// <exception cref="IOException">There is no such program.</exception>
-    public static Launch Of(IReadOnlyList<string> command, params (string Name, string Value)[] variables)
+    public static Launch ForCommand(IReadOnlyList<string> command, params (string Name, string Value)[] variables)
     {
         var environment = System.Environment.GetEnvironmentVariables();
         foreach (var (name, value) in variables) environment[name] = value;
         string[] lines = [.. environment.Cast<DictionaryEntry>().Select(each => $"{each.Key}={each.Value}")];
-        return new Launch(Find(command[0]), [.. command.Skip(1)], lines) { Name = command[0] };
+        return new Launch(FindExecutable(command[0]), [.. command.Skip(1)], lines) { Name = command[0] };
     }
 
     /// <summary>
@@ -32,15 +32,17 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// executable file of that name in PATH.
     /// </summary>
     /// <exception cref="IOException">There is no such program.</exception>
-    public static string Find(string name)
+    public static string FindExecutable(string name)
     {
         var folders = (System.Environment.GetEnvironmentVariable("PATH") ?? DefaultPath).Split(':');
         // An empty entry in PATH means the working directory.
-        var paths = name.Contains('/') ? [name] : Array.ConvertAll(folders, at => $"{(at == "" ? "." : at)}/{name}");
-        if (Array.Find(paths, IsExecutable) is { } found) return found;
-        var why = name.Contains('/') ? "there is no such file" : "it is not in PATH";
-        if (Array.Find(paths, System.IO.Path.Exists) is { } other) why = $"{other} is no executable file";
-        throw new IOException($"{name} cannot be run: {why}");
+        var candidates = name.Contains('/')
+            ? [name]
+            : Array.ConvertAll(folders, folder => $"{(folder == "" ? "." : folder)}/{name}");
+        if (Array.Find(candidates, IsExecutable) is { } found) return found;
+        var reason = name.Contains('/') ? "there is no such file" : "it is not in PATH";
+        if (Array.Find(candidates, System.IO.Path.Exists) is { } existing) reason = $"{existing} is no executable file";
+        throw new IOException($"{name} cannot be run: {reason}");
     }
 
     /// <summary>

@@ -14,10 +14,10 @@ namespace Ocf.Real;
 internal static partial class PlainText
 {
     /// <summary>Removes control characters, except line breaks and tabs.</summary>
-    public static string Clean(string text) => Controls().Replace(text, "");
+    public static string Clean(string text) => ControlCharacters().Replace(text, "");
 
     /// <summary>Removes control characters, and turns line breaks and tabs into spaces.</summary>
-    public static string Line(string text) => Clean(text).Replace('\n', ' ').Replace('\t', ' ');
+    public static string CleanLine(string text) => Clean(text).Replace('\n', ' ').Replace('\t', ' ');
 
     /// <summary>
     /// Cleans the text and attributes of parsed XML, where character references can reintroduce control characters.
@@ -25,7 +25,7 @@ internal static partial class PlainText
     public static XElement Clean(XElement root)
     {
         foreach (var text in root.DescendantNodes().OfType<XText>()) text.Value = Clean(text.Value);
-        foreach (var attribute in root.DescendantsAndSelf().Attributes()) attribute.Value = Line(attribute.Value);
+        foreach (var attribute in root.DescendantsAndSelf().Attributes()) attribute.Value = CleanLine(attribute.Value);
         return root;
     }
 
@@ -34,5 +34,5 @@ internal static partial class PlainText
     /// </summary>
     [GeneratedRegex(
         @"\e\[[0-?]*[ -/]*[@-~]|\e\][^\a\e\n]*(\a|\e\\)|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")]
-    private static partial Regex Controls();
+    private static partial Regex ControlCharacters();
 }

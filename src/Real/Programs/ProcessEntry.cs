@@ -48,10 +48,10 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
         var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (fields.Length < 20) return null;
         // A process whose first thread has ended is shown as a zombie (Z) or dead (X) even while its other threads run.
-        var hasExited = fields[0] is "Z" or "X" && Number(fields[17]) <= 1;
+        var hasExited = fields[0] is "Z" or "X" && ParseInt(fields[17]) <= 1;
         if (hasExited) return null;
         var start = ulong.Parse(fields[19], CultureInfo.InvariantCulture);
-        return new ProcessEntry(Number(line[..open]), Number(fields[1]), Number(fields[3]), start)
+        return new ProcessEntry(ParseInt(line[..open]), ParseInt(fields[1]), ParseInt(fields[3]), start)
         {
             IsInForeground = fields[2] == fields[5],
         };
@@ -61,30 +61,31 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
     /// Lists the live processes. Returns none if <c>/proc</c> belongs to another PID namespace, whose ids would mean
     /// other processes here.
     /// </summary>
-    public static List<ProcessEntry> All()
+    public static List<ProcessEntry> ListAll()
     {
-        List<ProcessEntry> all = [];
-        if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return all;
+        List<ProcessEntry> processes = [];
+        if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return processes;
         foreach (var folder in Directory.GetDirectories("/proc"))
         {
             if (!int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)) continue;
-            if (Find(id) is { } one) all.Add(one);
+            if (Find(id) is { } process) processes.Add(process);
         }
 
-        return all;
+        return processes;
     }
 
     /// <summary>
     /// Returns the descendants of a process, following only processes that started at or after <c>since</c>. Parents
     /// come first, because a script would go on to its next line if its child were signalled before it.
     /// </summary>
-    public static List<int> Below(int ancestor, ulong since = 0)
+    public static List<int> GetDescendants(int ancestor, ulong since = 0)
     {
-        var children = All().Where(each => each.Start >= since).ToLookup(each => each.Parent, each => each.Id);
-        List<int> below = [.. children[ancestor]];
+        var children = ListAll().Where(each => each.Start >= since).ToLookup(each => each.Parent, each => each.Id);
+        List<int> descendants = [.. children[ancestor]];
         // Breadth-first search: the list grows while it is traversed.
-        for (var i = 0; i < below.Count; i++) below.AddRange(children[below[i]].Where(each => each != ancestor));
-        return below;
+        for (var i = 0; i < descendants.Count; i++)
+            descendants.AddRange(children[descendants[i]].Where(each => each != ancestor));
+        return descendants;
     }
 
     /// <summary>
@@ -93,11 +94,11 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
     /// </summary>
     public static void Signal(IEnumerable<int> processes, int signal)
     {
-        foreach (var process in processes) _ = Send(process, signal);
+        foreach (var process in processes) _ = SendSignal(process, signal);
     }
 
-    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+    private static int ParseInt(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
     [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int Send(int process, int signal);
+    private static partial int SendSignal(int process, int signal);
 }

@@ -18,13 +18,13 @@ internal static unsafe partial class Spawn
     private const int OpaqueSize = 1024;
 
     /// <summary><c>POSIX_SPAWN_SETSID</c>.</summary>
-    private const short NewSession = 0x80;
+    private const short NewSessionFlag = 0x80;
 
     /// <summary><c>POSIX_SPAWN_SETSIGDEF</c> and <c>POSIX_SPAWN_SETSIGMASK</c>.</summary>
-    private const short DefaultSignals = 0x04 | 0x08;
+    private const short ResetSignalsFlags = 0x04 | 0x08;
 
     /// <summary>The number of SIGCHLD.</summary>
-    private const int ChildEnded = 17;
+    private const int ChildExitSignal = 17;
 
     /// <summary>SIGHUP, SIGINT and SIGQUIT, which <c>nohup</c> and a shell's background jobs ignore.</summary>
     private const ulong TerminalSignals = 0b111;
@@ -34,15 +34,15 @@ internal static unsafe partial class Spawn
     /// and it gets no others.
     /// </summary>
     /// <returns>The new process's id, or a negative error number.</returns>
-    public static int Detached(Launch launch, params ReadOnlySpan<int> descriptors)
+    public static int StartDetached(Launch launch, params ReadOnlySpan<int> descriptors)
     {
         var actions = stackalloc byte[OpaqueSize];
         InitActions(actions);
         for (var i = 0; i < descriptors.Length; i++) AddDuplicate(actions, descriptors[i], i);
         // Descriptors that this process inherited are not close-on-exec, and a service would hold them for years.
         AddCloseFrom(actions, descriptors.Length);
-        AddDirectory(actions, "/");
-        return Start(launch, actions, NewSession, ulong.MaxValue);
+        AddChangeDirectory(actions, "/");
+        return Start(launch, actions, NewSessionFlag, ulong.MaxValue);
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ internal static unsafe partial class Spawn
     /// descriptors. In addition, each descriptor <c>Ours</c> is passed to it under the number <c>Theirs</c>.
     /// </summary>
     /// <returns>The new process's id, or a negative error number.</returns>
-    public static int Attached(Launch launch, params ReadOnlySpan<(int Ours, int Theirs)> descriptors)
+    public static int StartAttached(Launch launch, params ReadOnlySpan<(int Ours, int Theirs)> descriptors)
     {
         var actions = stackalloc byte[OpaqueSize];
         InitActions(actions);
@@ -60,9 +60,9 @@ internal static unsafe partial class Spawn
 
     /// <summary>
     /// Calls <c>posix_spawn</c>, and destroys the file actions afterwards.
-    /// <paramref name="defaults"/>: a bit mask of the signals that get their default action in the child.
+    /// <paramref name="signalsToReset"/>: a bit mask of the signals that get their default action in the child.
     /// </summary>
-    private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
+    private static int Start(Launch launch, byte* actions, short flags, ulong signalsToReset)
     {
         KeepExitCodes();
         var attributes = stackalloc byte[OpaqueSize];
@@ -72,12 +72,12 @@ internal static unsafe partial class Spawn
         var environment = new NativeStrings(launch.Environment);
         try
         {
-            SetFlags(attributes, (short)(flags | DefaultSignals));
+            SetFlags(attributes, (short)(flags | ResetSignalsFlags));
             // The set is still empty here, so the child starts with no signal blocked.
             SetMask(attributes, signals);
             // Set the bits directly. sigfillset would leave out two signals, which the C library would then ignore in
             // the child.
-            signals[0] = defaults;
+            signals[0] = signalsToReset;
             SetDefaults(attributes, signals);
             var failure = StartNative(
                 out var process, launch.Path, actions, attributes, arguments.Pointer, environment.Pointer);
@@ -103,8 +103,8 @@ internal static unsafe partial class Spawn
         // A struct sigaction, whose first field is the handler.
         var action = stackalloc nint[OpaqueSize / sizeof(nint)];
         var wouldLoseExitCodes = Environment.ProcessId == 1
-            || (ReadAction(ChildEnded, next: 0, action) == 0 && action[0] == ignored);
-        if (wouldLoseExitCodes) SetHandler(ChildEnded, handler: 0);
+            || (ReadAction(ChildExitSignal, next: 0, action) == 0 && action[0] == ignored);
+        if (wouldLoseExitCodes) SetHandler(ChildExitSignal, handler: 0);
     }
 
     [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]
@@ -125,7 +125,7 @@ internal static unsafe partial class Spawn
 
     [LibraryImport(
         "libc", EntryPoint = "posix_spawn_file_actions_addchdir_np", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int AddDirectory(byte* actions, string path);
+    private static partial int AddChangeDirectory(byte* actions, string path);
 
     [LibraryImport("libc", EntryPoint = "posix_spawnattr_init")]
     private static partial int InitAttributes(byte* attributes);

@@ -8,7 +8,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class GuardedLog(string path) : IDisposable
 {
-    public const int MaxLine = 64 << 10;
+    public const int MaxLineBytes = 64 << 10;
 
     private readonly FileStream _file = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read, 0);
     private StorageGuard _guard = StorageGuard.Unowned;
@@ -20,37 +20,37 @@ internal sealed class GuardedLog(string path) : IDisposable
     {
         // A length of 0 locks the whole file.
         if (OperatingSystem.IsLinux()) _file.Lock(0, 0);
-        var lines = new LineReader(_file, MaxLine);
-        var length = 0L;
-        byte[] last = [];
+        var lines = new LineReader(_file, MaxLineBytes);
+        var validLength = 0L;
+        byte[] lastLine = [];
         while (await lines.ReadAsync(default).ConfigureAwait(false) is { } line)
         {
-            if (_guard.Judge(Encoding.UTF8.GetString(line), out _guard) is { } why)
-                throw new IOException($"{path} is damaged or no storage, at byte {length}: {why}");
-            last = [.. line, (byte)'\n'];
-            length += last.Length;
+            if (_guard.CheckRequest(Encoding.UTF8.GetString(line), out _guard) is { } refusal)
+                throw new IOException($"{path} is damaged or no storage, at byte {validLength}: {refusal}");
+            lastLine = [.. line, (byte)'\n'];
+            validLength += lastLine.Length;
         }
 
-        if (length == 0 && _file.Length > 0) throw new IOException($"{path} has other data; name a new file");
+        if (validLength == 0 && _file.Length > 0) throw new IOException($"{path} has other data; name a new file");
         // A line that a crash has torn was never acknowledged.
-        _file.SetLength(length);
+        _file.SetLength(validLength);
         // Write the last line again: it may be in the page cache only, if its sync failed or never ran.
-        _file.Position = length - last.Length;
-        DurableFile.Write(_file, last);
+        _file.Position = validLength - lastLine.Length;
+        DurableFile.Write(_file, lastLine);
         DurableFile.SyncEntry(path);
     }
 
     /// <summary>Handles one request, and appends it to the file if the guard accepts it.</summary>
     /// <returns><c>ok</c> and the state, once the request is durable; or <c>refused:</c> and the reason.</returns>
     /// <exception cref="IOException">It is not known whether the request was carried out.</exception>
-    public string Ask(byte[] line)
+    public string HandleRequest(byte[] line)
     {
         lock (_file)
         {
             if (_isBroken) return "refused: a write to the disk has failed; start the storage again";
             var request = Encoding.UTF8.GetString(line);
             if (request == "query") return $"ok {_guard}";
-            if (_guard.Judge(request, out var next) is { } why) return $"refused: {why}";
+            if (_guard.CheckRequest(request, out var next) is { } refusal) return $"refused: {refusal}";
             // The flag stays set if the write throws, so that all later requests are refused.
             _isBroken = true;
             DurableFile.Write(_file, [.. line, (byte)'\n']);

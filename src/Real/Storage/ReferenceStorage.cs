@@ -10,7 +10,7 @@ namespace Ocf.Real;
 /// </summary>
 public static class ReferenceStorage
 {
-    private const int MaxUsers = 64;
+    private const int MaxConnections = 64;
 
     /// <summary>Serves the storage in the given file, on the socket <c>FILE.sock</c>, until cancelled.</summary>
     /// <exception cref="IOException">The file cannot be used.</exception>
@@ -20,8 +20,8 @@ public static class ReferenceStorage
         using var log = new GuardedLog(file);
         await log.RecoverAsync().ConfigureAwait(false);
         // This process holds the file's lock, so an existing socket belongs to a dead server.
-        using var listener = new UnixListener(SocketOf(file));
-        await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(_ => RunWorkerAsync())).ConfigureAwait(false);
+        using var listener = new UnixListener(GetSocketPath(file));
+        await Task.WhenAll(Enumerable.Range(0, MaxConnections).Select(_ => RunWorkerAsync())).ConfigureAwait(false);
 
         // Each worker serves one connection at a time, which limits the number of open connections.
         async Task RunWorkerAsync()
@@ -29,7 +29,7 @@ public static class ReferenceStorage
             while (true)
             {
                 var accepted = await listener.AcceptAsync(stop).ConfigureAwait(false);
-                await AnswerAsync(accepted, log, stop).ConfigureAwait(false);
+                await ServeConnectionAsync(accepted, log, stop).ConfigureAwait(false);
             }
         }
     }
@@ -40,25 +40,25 @@ public static class ReferenceStorage
     public static async Task<string?> AskAsync(string file, string request, CancellationToken stop)
     {
         using var server = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        await server.ConnectAsync(new UnixDomainSocketEndPoint(SocketOf(file)), stop).ConfigureAwait(false);
+        await server.ConnectAsync(new UnixDomainSocketEndPoint(GetSocketPath(file)), stop).ConfigureAwait(false);
         using var answers = new StreamReader(new NetworkStream(server));
         await SendAsync(answers.BaseStream, request.ReplaceLineEndings(" "), stop).ConfigureAwait(false);
         return await answers.ReadLineAsync(stop).ConfigureAwait(false);
     }
 
-    private static string SocketOf(string file) => $"{file}.sock";
+    private static string GetSocketPath(string file) => $"{file}.sock";
 
     private static ValueTask SendAsync(Stream stream, string line, CancellationToken stop) =>
         stream.WriteAsync(Encoding.UTF8.GetBytes($"{line}\n"), stop);
 
-    private static async Task AnswerAsync(Socket user, GuardedLog log, CancellationToken stop)
+    private static async Task ServeConnectionAsync(Socket client, GuardedLog log, CancellationToken stop)
     {
-        using var stream = new NetworkStream(user, ownsSocket: true);
-        var lines = new LineReader(stream, GuardedLog.MaxLine);
+        using var stream = new NetworkStream(client, ownsSocket: true);
+        var lines = new LineReader(stream, GuardedLog.MaxLineBytes);
         try
         {
             while (await lines.ReadAsync(stop).ConfigureAwait(false) is { } line)
-                await SendAsync(stream, log.Ask(line), stop).ConfigureAwait(false);
+                await SendAsync(stream, log.HandleRequest(line), stop).ConfigureAwait(false);
         }
         catch (IOException)
         {

@@ -19,12 +19,12 @@ internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyLis
     /// <summary>Checks a request of the form <c>VERB GROUP TOKEN ARGUMENTS</c>.</summary>
     /// <param name="next">The state after the request, if it is obeyed.</param>
     /// <returns>Why the request is refused; null if it is to be obeyed.</returns>
-    public string? Judge(string request, out StorageGuard next)
+    public string? CheckRequest(string request, out StorageGuard next)
     {
         next = this;
         var words = request.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words is not [var verb, var group, var text, .. var rest]
-            || !ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var token))
+        if (words is not [var verb, var group, var tokenText, .. var arguments]
+            || !ulong.TryParse(tokenText, NumberStyles.None, CultureInfo.InvariantCulture, out var token))
             return "a request is 'query', or VERB GROUP TOKEN and the arguments of the verb";
         if (Group == "" && verb != "set-group") return "the storage has no group yet: begin with set-group";
         if (Group != "" && Group != group) return $"the storage belongs to {Group}";
@@ -32,16 +32,16 @@ internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyLis
         if (Group != "" && unchecked((long)(token - Generation)) < 0)
             return string.Create(CultureInfo.InvariantCulture, $"token {token} is older than generation {Generation}");
         // The denied nodes after this request, or null if the verb is unknown or has the wrong number of arguments.
-        var denied = (verb, rest.Length) switch
+        var denied = (verb, arguments.Length) switch
         {
             ("set-group" or "set-generation", 0) or ("write", > 1) => Denied,
-            ("allow", > 0) => [.. Denied.Except(rest)],
-            ("deny", > 0) => [.. Denied.Union(rest)],
+            ("allow", > 0) => [.. Denied.Except(arguments)],
+            ("deny", > 0) => [.. Denied.Union(arguments)],
             _ => null,
         };
         if (denied is null) return "the verbs are set-group, set-generation, allow NODES, deny NODES, write NODE TEXT";
         if (denied.Count > MaxDenied) return $"at most {MaxDenied} nodes can be denied";
-        if (verb == "write" && denied.Contains(rest[0])) return $"{rest[0]} is denied";
+        if (verb == "write" && denied.Contains(arguments[0])) return $"{arguments[0]} is denied";
         next = new StorageGuard(group, token, denied);
         return null;
     }

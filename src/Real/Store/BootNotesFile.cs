@@ -15,13 +15,13 @@ namespace Ocf.Real;
 internal sealed class BootNotesFile : IBootNotes, IDisposable
 {
     private readonly string _path;
-    private readonly string _boot = BootId.Read();
+    private readonly string _bootId = BootId.Read();
     private readonly WireWriter _writer = new() { Level = ProtocolLevel.Newest };
     private FileStream? _file;
 
     public BootNotesFile(string socket, Codec codec)
     {
-        _path = PathOf(socket);
+        _path = GetPath(socket);
         Recovered = Read(codec);
     }
 
@@ -30,7 +30,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
     /// <summary>Receives the reason when the notes cannot be written and are discarded.</summary>
     public Action<string>? Failed { get; init; }
 
-    public static string PathOf(string socket) => socket + ".notes";
+    public static string GetPath(string socket) => socket + ".notes";
 
     /// <summary>Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note.</summary>
     public void Write(BootNote note)
@@ -52,7 +52,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             // Delete the notes: they now lack a change, and at the next start would override the store's newer records.
-            if (_file is not null) Delete(_file.Name);
+            if (_file is not null) TryDelete(_file.Name);
             Dispose();
             Forget();
             Failed?.Invoke($"cannot write {_path} ({fault.Message}); reboot this node if you empty its data directory");
@@ -60,7 +60,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
     }
 
     /// <summary>Deletes the file of notes.</summary>
-    public void Forget() => Delete(_path);
+    public void Forget() => TryDelete(_path);
 
     public void Dispose()
     {
@@ -68,13 +68,13 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
         _file = null;
     }
 
-    private static void Delete(string path) => DurableFile.Undo(() => File.Delete(path));
+    private static void TryDelete(string path) => DurableFile.Undo(() => File.Delete(path));
 
     private byte[] Encode(BootNote note)
     {
         using var bytes = new MemoryStream();
         using var output = new BinaryWriter(bytes);
-        if (note.IsWhole) output.Write(_boot);
+        if (note.IsWhole) output.Write(_bootId);
         foreach (var record in note.Records)
         {
             _writer.Clear();
@@ -95,7 +95,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
             using var input = new BinaryReader(file);
             // Ask for the owner of the open descriptor, because the path may name another file by now.
             var owner = Libc.OwnerOf($"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
-            if (owner?.User != Libc.EffectiveUser() || input.ReadString() != _boot) return [];
+            if (owner?.User != Libc.EffectiveUser() || input.ReadString() != _bootId) return [];
             List<Record> records = [];
             while (file.Position < file.Length)
             {

@@ -19,15 +19,15 @@ public sealed class FileDisk : IDisk, IDisposable
 
     private readonly SystemGate _gate = new();
     private readonly RecordFiles _files;
-    private readonly Action<long> _durable;
+    private readonly Action<long> _onDurable;
     private readonly WireWriter _writer = new();
     private readonly Thread _thread;
     // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps the lists
     // for each batch.
-    private List<StoreChange> _waiting = [];
+    private List<StoreChange> _queued = [];
     private List<StoreChange> _writing = [];
-    private long _waitingBytes;
-    private long _sequence;
+    private long _queuedBytes;
+    private long _lastQueuedSequence;
     private bool _isSubmitted;
     private bool _stopping;
     private bool _failed;
@@ -42,9 +42,9 @@ public sealed class FileDisk : IDisk, IDisposable
     internal FileDisk(string directory, Codec codec, Action<long> durable, StoreMigration? migration)
     {
         _files = Open(directory, migration);
-        _durable = durable;
-        _thread = new Thread(Loop) { Name = "disk", IsBackground = true };
-        Recovered = Decode(directory, codec);
+        _onDurable = durable;
+        _thread = new Thread(RunWriter) { Name = "disk", IsBackground = true };
+        Recovered = DecodeRecords(directory, codec);
         _thread.Start();
     }
 
@@ -73,10 +73,10 @@ public sealed class FileDisk : IDisk, IDisposable
     {
         _writer.Clear();
         Codec.Encode(record, _writer);
-        Queue(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
+        Enqueue(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
     }
 
-    public void Delete(long sequence, RecordRange range) => Queue(sequence, StoreChange.Delete(range));
+    public void Delete(long sequence, RecordRange range) => Enqueue(sequence, StoreChange.Delete(range));
 
     /// <summary>
     /// Starts writing the queued changes. This is a separate call so that all records caused by one message share one
@@ -85,7 +85,7 @@ public sealed class FileDisk : IDisk, IDisposable
     public void Submit()
     {
         using var hold = new GateHold(_gate);
-        _isSubmitted = _waiting.Count > 0;
+        _isSubmitted = _queued.Count > 0;
         if (_isSubmitted) _gate.Pulse();
     }
 
@@ -116,7 +116,7 @@ public sealed class FileDisk : IDisk, IDisposable
         }
     }
 
-    private Record[] Decode(string directory, Codec codec)
+    private Record[] DecodeRecords(string directory, Codec codec)
     {
         var records = new List<Record>();
         foreach (var stored in _files.Records.Changes)
@@ -138,21 +138,21 @@ public sealed class FileDisk : IDisk, IDisposable
         return [.. records];
     }
 
-    private void Queue(long sequence, in StoreChange change)
+    private void Enqueue(long sequence, in StoreChange change)
     {
         using (new GateHold(_gate))
         {
             if (_failed) return;
-            _waiting.Add(change);
-            _waitingBytes += change.Length;
-            _sequence = sequence;
-            if (_waitingBytes <= MaxWaiting) return;
+            _queued.Add(change);
+            _queuedBytes += change.Length;
+            _lastQueuedSequence = sequence;
+            if (_queuedBytes <= MaxWaiting) return;
         }
 
         Fail($"{MaxWaiting >> 20} MiB wait for a disk that does not answer");
     }
 
-    private void Loop()
+    private void RunWriter()
     {
         while (true)
         {
@@ -160,18 +160,18 @@ public sealed class FileDisk : IDisk, IDisposable
             using (new GateHold(_gate))
             {
                 while (!_isSubmitted && !_stopping) _gate.Wait(Timeout.Infinite);
-                if (_waiting.Count == 0 || _failed) return;
-                (_waiting, _writing) = (_writing, _waiting);
-                _waitingBytes = 0;
+                if (_queued.Count == 0 || _failed) return;
+                (_queued, _writing) = (_writing, _queued);
+                _queuedBytes = 0;
                 _isSubmitted = false;
-                sequence = _sequence;
+                sequence = _lastQueuedSequence;
             }
 
             try
             {
-                var began = Stopwatch.GetTimestamp();
+                var startedAt = Stopwatch.GetTimestamp();
                 _files.Append(_writing);
-                Latency.Add(Stopwatch.GetElapsedTime(began));
+                Latency.Add(Stopwatch.GetElapsedTime(startedAt));
             }
             catch (Exception fault) when (fault is IOException or StoreFault or UnauthorizedAccessException)
             {
@@ -180,7 +180,7 @@ public sealed class FileDisk : IDisk, IDisposable
             }
 
             _writing.Clear();
-            _durable(sequence);
+            _onDurable(sequence);
         }
     }
 

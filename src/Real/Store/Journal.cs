@@ -20,18 +20,18 @@ internal static class Journal
 {
     public const uint Version = 2;
     public const int HeaderLength = 16;
-    public const int BatchHeader = 20;
+    public const int BatchHeaderLength = 20;
     private const ulong Magic = 0x0a_65_72_6f_74_73_46_4f;
 
     /// <summary>The first four bytes of every batch, by which a batch can be found behind a damaged area.</summary>
-    private const uint Mark = 0x8d_b7_ba_c4;
+    private const uint BatchMark = 0x8d_b7_ba_c4;
 
     /// <summary>The value of a change's length field that marks a deletion.</summary>
-    private const int Deletion = -1;
+    private const int DeletionLength = -1;
 
-    private const int Sector = 512;
+    private const int SectorSize = 512;
 
-    public static byte[] Header()
+    public static byte[] CreateHeader()
     {
         var header = new byte[HeaderLength];
         BinaryPrimitives.WriteUInt64LittleEndian(header, Magic);
@@ -44,22 +44,22 @@ internal static class Journal
     {
         var start = (int)target.Position;
         // Reserve room for the batch header. It is filled in below, once the length and checksum are known.
-        Span<byte> fixedPart = stackalloc byte[BatchHeader];
-        target.Write(fixedPart);
-        Span<byte> head = stackalloc byte[StoreChange.HeaderLength];
-        Span<byte> last = stackalloc byte[sizeof(ulong)];
+        Span<byte> headerPlaceholder = stackalloc byte[BatchHeaderLength];
+        target.Write(headerPlaceholder);
+        Span<byte> changeHeader = stackalloc byte[StoreChange.HeaderLength];
+        Span<byte> lastKey = stackalloc byte[sizeof(ulong)];
         foreach (var change in changes)
         {
-            BinaryPrimitives.WriteInt32LittleEndian(head, change.Key.Tag);
-            BinaryPrimitives.WriteUInt64LittleEndian(head[4..], change.Key.Key);
-            BinaryPrimitives.WriteInt32LittleEndian(head[12..], change.Bytes?.Length ?? Deletion);
-            BinaryPrimitives.WriteUInt64LittleEndian(last, change.Last);
-            target.Write(head);
-            target.Write(change.Bytes ?? last);
+            BinaryPrimitives.WriteInt32LittleEndian(changeHeader, change.Key.Tag);
+            BinaryPrimitives.WriteUInt64LittleEndian(changeHeader[4..], change.Key.Key);
+            BinaryPrimitives.WriteInt32LittleEndian(changeHeader[12..], change.Bytes?.Length ?? DeletionLength);
+            BinaryPrimitives.WriteUInt64LittleEndian(lastKey, change.Last);
+            target.Write(changeHeader);
+            target.Write(change.Bytes ?? lastKey);
         }
 
         var batch = target.GetBuffer().AsSpan(start, (int)target.Position - start);
-        BinaryPrimitives.WriteUInt32LittleEndian(batch, Mark);
+        BinaryPrimitives.WriteUInt32LittleEndian(batch, BatchMark);
         BinaryPrimitives.WriteInt32LittleEndian(batch[4..], batch.Length);
         BinaryPrimitives.WriteInt64LittleEndian(batch[12..], number);
         BinaryPrimitives.WriteUInt32LittleEndian(batch[8..], Crc32.HashToUInt32(batch[12..]));
@@ -72,28 +72,28 @@ internal static class Journal
     {
         var version = ReadVersion(path, file);
         var batches = new List<JournalBatch>();
-        var at = HeaderLength;
-        while (TryReadBatch(file[at..], version, out var batch))
+        var offset = HeaderLength;
+        while (TryReadBatch(file[offset..], version, out var batch))
         {
             batches.Add(batch);
-            at += batch.Length;
+            offset += batch.Length;
         }
 
         // Search the remaining bytes for a good batch with a higher number, which proves that confirmed data was lost.
-        var last = batches.Count == 0 ? 0 : batches[^1].Number;
-        for (var later = at + 1; later + BatchHeader <= file.Length; later++)
+        var lastGoodNumber = batches.Count == 0 ? 0 : batches[^1].Number;
+        for (var laterOffset = offset + 1; laterOffset + BatchHeaderLength <= file.Length; laterOffset++)
         {
-            if (!TryReadBatch(file[later..], version, out var batch) || batch.Number <= last) continue;
+            if (!TryReadBatch(file[laterOffset..], version, out var batch) || batch.Number <= lastGoodNumber) continue;
             throw new StoreFault(
-                $"{path}: damaged at byte {at}: batch {last + 1} is lost, but batch {batch.Number} at byte {later} " +
+                $"{path}: damaged at byte {offset}: batch {lastGoodNumber + 1} is lost, but batch {batch.Number} at byte {laterOffset} " +
                 "is whole. The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
         }
 
-        if (WasWrittenWhole(file[at..], at))
+        if (WasWrittenWhole(file[offset..], offset))
             throw new StoreFault(
-                $"{path}: damaged at byte {at}: the last batch was written whole, but its checksum is wrong. " +
+                $"{path}: damaged at byte {offset}: the last batch was written whole, but its checksum is wrong. " +
                 "The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
-        return new JournalContent(version, batches, at);
+        return new JournalContent(version, batches, offset);
     }
 
     /// <summary>
@@ -101,20 +101,20 @@ internal static class Journal
     /// too short, or with a sector of zeros. Any other bad batch may have been confirmed, and a node that truncated it
     /// would forget a vote or a commit.
     /// </summary>
-    /// <param name="at">The offset of <c>rest</c> in the file.</param>
-    private static bool WasWrittenWhole(ReadOnlySpan<byte> rest, int at)
+    /// <param name="offset">The offset of <c>rest</c> in the file.</param>
+    private static bool WasWrittenWhole(ReadOnlySpan<byte> rest, int offset)
     {
-        if (rest.Length < BatchHeader) return false;
+        if (rest.Length < BatchHeaderLength) return false;
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
         // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark
         // or the length is damaged), or the mark and the length are valid (so the damage is behind them).
-        var isCrcRight = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
-        var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == Mark
-            && length >= BatchHeader && length <= rest.Length;
-        if (!isCrcRight && !isFramed) return false;
-        if (!isCrcRight) rest = rest[..length];
+        var isCrcValid = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
+        var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == BatchMark
+            && length >= BatchHeaderLength && length <= rest.Length;
+        if (!isCrcValid && !isFramed) return false;
+        if (!isCrcValid) rest = rest[..length];
         // Look for a sector of zeros. The first step covers only the bytes up to the next sector boundary of the file.
-        for (var size = Sector - at % Sector; rest.Length > 0; size = Sector)
+        for (var size = SectorSize - offset % SectorSize; rest.Length > 0; size = SectorSize)
         {
             var sector = rest[..Math.Min(size, rest.Length)];
             if (!sector.ContainsAnyExcept((byte)0)) return false;
@@ -136,14 +136,15 @@ internal static class Journal
         return version;
     }
 
-    private static bool TryReadBatch(ReadOnlySpan<byte> from, uint version, out JournalBatch batch)
+    private static bool TryReadBatch(ReadOnlySpan<byte> bytes, uint version, out JournalBatch batch)
     {
         batch = default;
-        if (from.Length < BatchHeader || BinaryPrimitives.ReadUInt32LittleEndian(from) != Mark) return false;
-        var length = BinaryPrimitives.ReadInt32LittleEndian(from[4..]);
-        if (length < BatchHeader || length > from.Length) return false;
-        var body = from[12..length];
-        if (BinaryPrimitives.ReadUInt32LittleEndian(from[8..]) != Crc32.HashToUInt32(body)) return false;
+        if (bytes.Length < BatchHeaderLength || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != BatchMark)
+            return false;
+        var length = BinaryPrimitives.ReadInt32LittleEndian(bytes[4..]);
+        if (length < BatchHeaderLength || length > bytes.Length) return false;
+        var body = bytes[12..length];
+        if (BinaryPrimitives.ReadUInt32LittleEndian(bytes[8..]) != Crc32.HashToUInt32(body)) return false;
         var changes = new List<StoreChange>();
         for (var rest = body[8..]; rest.Length > 0;)
         {
@@ -158,14 +159,14 @@ internal static class Journal
 
     private static bool TryReadFormat1(ref ReadOnlySpan<byte> rest, out StoreChange change)
     {
-        const int header = 9;
+        const int headerLength = 9;
         change = default;
-        if (rest.Length < header) return false;
+        if (rest.Length < headerLength) return false;
         var size = BinaryPrimitives.ReadInt32LittleEndian(rest[5..]);
-        if (size < 0 || size > rest.Length - header) return false;
+        if (size < 0 || size > rest.Length - headerLength) return false;
         change = StoreChange.Write(
-            rest[0], BinaryPrimitives.ReadUInt32LittleEndian(rest[1..]), rest.Slice(header, size).ToArray());
-        rest = rest[(header + size)..];
+            rest[0], BinaryPrimitives.ReadUInt32LittleEndian(rest[1..]), rest.Slice(headerLength, size).ToArray());
+        rest = rest[(headerLength + size)..];
         return true;
     }
 
@@ -176,14 +177,14 @@ internal static class Journal
         var key = new RecordKey(
             BinaryPrimitives.ReadInt32LittleEndian(rest), BinaryPrimitives.ReadUInt64LittleEndian(rest[4..]));
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[12..]);
-        var isDeletion = length == Deletion;
+        var isDeletion = length == DeletionLength;
         var size = isDeletion ? sizeof(ulong) : length;
         rest = rest[StoreChange.HeaderLength..];
         if (size < 0 || size > rest.Length) return false;
-        var last = isDeletion ? BinaryPrimitives.ReadUInt64LittleEndian(rest) : key.Key;
-        change = new StoreChange(key, last, isDeletion ? null : rest[..size].ToArray());
+        var lastKey = isDeletion ? BinaryPrimitives.ReadUInt64LittleEndian(rest) : key.Key;
+        change = new StoreChange(key, lastKey, isDeletion ? null : rest[..size].ToArray());
         rest = rest[size..];
-        return key.Key <= last;
+        return key.Key <= lastKey;
     }
 }
 

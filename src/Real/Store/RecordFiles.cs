@@ -20,14 +20,14 @@ internal sealed class RecordFiles : IDisposable
     private readonly MemoryStream _buffer = new();
     private StoredRecords _records = new();
     private FileStream? _journal;
-    private long _batch;
+    private long _lastBatchNumber;
     private long _snapshotLength;
 
     // The offset up to which the journal's blocks are preallocated.
-    private long _allocated;
+    private long _allocatedEnd;
 
     // After a fold has failed for lack of space, the journal length at which to try again.
-    private long _foldAt;
+    private long _retryFoldAtLength;
 
     /// <param name="migration">Converts a store of format 1. If null, such a store is refused.</param>
     public RecordFiles(string directory, StoreMigration? migration = null)
@@ -36,37 +36,39 @@ internal sealed class RecordFiles : IDisposable
         DurableFile.CreateDirectory(directory);
         Reserve = new StoreReserve(directory);
         // A crash of an earlier release may have left these.
-        File.Delete(Snapshot + ".new");
-        File.Delete(Log + ".new");
-        uint? snapshotVersion = Path.Exists(Snapshot) ? ReadSnapshot() : null;
-        if (!File.Exists(Log) && _batch > 0)
-            throw new StoreFault($"{Log}: missing, though there is a snapshot beside it");
-        var bytes = File.Exists(Log) ? File.ReadAllBytes(Log) : Journal.Header();
-        var journal = Journal.Read(Log, bytes);
+        File.Delete(SnapshotPath + ".new");
+        File.Delete(JournalPath + ".new");
+        uint? snapshotVersion = Path.Exists(SnapshotPath) ? ReadSnapshot() : null;
+        if (!File.Exists(JournalPath) && _lastBatchNumber > 0)
+            throw new StoreFault($"{JournalPath}: missing, though there is a snapshot beside it");
+        var bytes = File.Exists(JournalPath) ? File.ReadAllBytes(JournalPath) : Journal.CreateHeader();
+        var journal = Journal.Read(JournalPath, bytes);
         var version = snapshotVersion ?? journal.Version;
-        if (journal.Version != version && journal.Batches.Exists(batch => batch.Number > _batch))
+        if (journal.Version != version && journal.Batches.Exists(batch => batch.Number > _lastBatchNumber))
             throw new StoreFault(
-                $"{Log}: format {journal.Version} cannot continue a snapshot of format {version}; restore both files "
+                $"{JournalPath}: format {journal.Version} cannot continue a snapshot of format {version}; restore both files "
                 + "from one backup");
         foreach (var batch in journal.Batches) ApplyNextBatch(batch);
         TornBytes = bytes.Length - journal.GoodLength;
-        Reserve.OnWritten(_records.Length, Reserve.Ahead);
+        Reserve.OnWritten(_records.Length, Reserve.PreallocationBytes);
         using (Reserve.Lend())
         {
             if (version != Journal.Version) Migrate(migration);
             // Rewrite the journal. A batch whose sync failed or never ran is read from the page cache like any other,
             // so only a fresh copy is known to be on the disk.
             var isCurrentFormat = version == Journal.Version && journal.Version == version;
-            var isRewritten = isCurrentFormat && TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.Ahead);
+            var isRewritten =
+                isCurrentFormat && TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.PreallocationBytes);
             if (!isRewritten)
             {
                 // The format is old, or there is no space for a copy. Write a snapshot and start an empty journal.
                 WriteSnapshot();
-                if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) StartJournal(Journal.Header(), ahead: 0);
+                if (!TryStartJournal(Journal.CreateHeader(), Reserve.PreallocationBytes))
+                    StartJournal(Journal.CreateHeader(), extraBytes: 0);
             }
         }
 
-        Reserve.OnWritten(_records.Length, _allocated - (_journal?.Position ?? 0));
+        Reserve.OnWritten(_records.Length, _allocatedEnd - (_journal?.Position ?? 0));
         Reserve.Refill();
     }
 
@@ -77,33 +79,34 @@ internal sealed class RecordFiles : IDisposable
     /// <summary>Bytes of a torn last write that were cut off when the store was opened.</summary>
     public int TornBytes { get; private set; }
 
-    private string Snapshot => Path.Combine(_directory, "snapshot");
+    private string SnapshotPath => Path.Combine(_directory, "snapshot");
 
-    private string Log => Path.Combine(_directory, "journal");
+    private string JournalPath => Path.Combine(_directory, "journal");
 
     /// <summary>Returns once the changes would survive a power cut.</summary>
     public void Append(IReadOnlyList<StoreChange> changes)
     {
-        var journal = _journal ?? throw new StoreFault($"{Log}: closed");
+        var journal = _journal ?? throw new StoreFault($"{JournalPath}: closed");
         _buffer.SetLength(0);
-        _batch++;
-        Journal.WriteBatch(_buffer, _batch, changes);
+        _lastBatchNumber++;
+        Journal.WriteBatch(_buffer, _lastBatchNumber, changes);
         var end = journal.Position + _buffer.Length;
         // Keep Reserve.Ahead bytes preallocated beyond the end of the journal, topping up once an eighth has been used.
-        var needsTopUp = _allocated - end < Reserve.Ahead * 7 / 8;
-        if (needsTopUp && FileSpace.TryAllocate(journal.SafeFileHandle, Log, _allocated, end + Reserve.Ahead))
-            _allocated = end + Reserve.Ahead;
+        var needsTopUp = _allocatedEnd - end < Reserve.PreallocationBytes * 7 / 8;
+        if (needsTopUp && FileSpace.TryAllocate(
+            journal.SafeFileHandle, JournalPath, _allocatedEnd, end + Reserve.PreallocationBytes))
+            _allocatedEnd = end + Reserve.PreallocationBytes;
         // If the batch does not fit into the preallocated blocks, release the reserve for the duration of the write.
-        using (end > _allocated ? Reserve.Lend(isNeeded: true) : default)
+        using (end > _allocatedEnd ? Reserve.Lend(force: true) : default)
             DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
-        _allocated = Math.Max(_allocated, end);
+        _allocatedEnd = Math.Max(_allocatedEnd, end);
         foreach (var change in changes) _records.Apply(change);
         // If topping up has kept failing, fold. A new journal reuses the blocks of the old one, so the store can run
         // indefinitely on a disk that stays full.
-        var isShort = _allocated - end < Reserve.Ahead * 3 / 4;
-        var shouldFold = end >= _foldAt && (isShort || IsWorthCompacting(end));
-        if (shouldFold) Fold(isShort);
-        Reserve.OnWritten(_records.Length, _allocated - _journal.Position);
+        var isLowOnSpace = _allocatedEnd - end < Reserve.PreallocationBytes * 3 / 4;
+        var shouldFold = end >= _retryFoldAtLength && (isLowOnSpace || IsWorthCompacting(end));
+        if (shouldFold) Fold(isLowOnSpace);
+        Reserve.OnWritten(_records.Length, _allocatedEnd - _journal.Position);
     }
 
     public void Dispose()
@@ -113,13 +116,13 @@ internal sealed class RecordFiles : IDisposable
     }
 
     /// <summary>Folds the journal into a new snapshot, unless there is no space.</summary>
-    /// <param name="isShort">
+    /// <param name="isLowOnSpace">
     /// Whether the journal could not grow. A quota can cause that even if the file system has space.
     /// </param>
-    internal void Fold(bool isShort = false)
+    internal void Fold(bool isLowOnSpace = false)
     {
-        using var loan = Reserve.Lend(isShort);
-        _foldAt = (_journal?.Position ?? 0) + Reserve.Ahead / 8;
+        using var loan = Reserve.Lend(isLowOnSpace);
+        _retryFoldAtLength = (_journal?.Position ?? 0) + Reserve.PreallocationBytes / 8;
         try
         {
             WriteSnapshot();
@@ -129,7 +132,7 @@ internal sealed class RecordFiles : IDisposable
             return;
         }
 
-        if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) OpenJournal();
+        if (!TryStartJournal(Journal.CreateHeader(), Reserve.PreallocationBytes)) OpenJournal();
     }
 
     /// <summary>
@@ -137,25 +140,25 @@ internal sealed class RecordFiles : IDisposable
     /// released just to compact, because another program may take the space each time.
     /// </summary>
     private bool IsWorthCompacting(long journalLength) =>
-        _records.IsOutgrownBy(_snapshotLength + journalLength) && !Reserve.IsNeeded;
+        _records.IsOutgrownBy(_snapshotLength + journalLength) && !Reserve.IsSpaceLow;
 
     private void WriteSnapshot()
     {
         _buffer.SetLength(0);
-        _buffer.Write(Journal.Header());
-        Journal.WriteBatch(_buffer, _batch, _records.Changes);
-        DurableFile.Replace(Snapshot, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
+        _buffer.Write(Journal.CreateHeader());
+        Journal.WriteBatch(_buffer, _lastBatchNumber, _records.Changes);
+        DurableFile.Replace(SnapshotPath, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         _snapshotLength = _buffer.Length;
     }
 
     /// <returns>The snapshot's format version.</returns>
     private uint ReadSnapshot()
     {
-        var bytes = File.ReadAllBytes(Snapshot);
-        var content = Journal.Read(Snapshot, bytes);
+        var bytes = File.ReadAllBytes(SnapshotPath);
+        var content = Journal.Read(SnapshotPath, bytes);
         if (content.Batches.Count != 1 || content.GoodLength != bytes.Length)
             throw new StoreFault(
-                $"{Snapshot}: damaged. It was whole when it was put in place, so the disk lost what it had " +
+                $"{SnapshotPath}: damaged. It was whole when it was put in place, so the disk lost what it had " +
                 "confirmed. " + StoreFault.NodeRemedy);
         ApplyBatch(content.Batches[0]);
         _snapshotLength = bytes.Length;
@@ -167,16 +170,16 @@ internal sealed class RecordFiles : IDisposable
     {
         _records = migration?.Convert(_directory, _records)
             ?? throw new StoreFault($"{_directory}: a store of format 1; start its node once, which migrates it");
-        foreach (var file in new[] { Snapshot, Log }.Where(File.Exists))
+        foreach (var file in new[] { SnapshotPath, JournalPath }.Where(File.Exists))
             DurableFile.Replace(file + ".format-1", File.ReadAllBytes(file));
     }
 
     /// <returns>False if there is no space. The journal is then closed, and its content is unchanged.</returns>
-    private bool TryStartJournal(ReadOnlySpan<byte> content, long ahead)
+    private bool TryStartJournal(ReadOnlySpan<byte> content, long extraBytes)
     {
         try
         {
-            StartJournal(content, ahead);
+            StartJournal(content, extraBytes);
             return true;
         }
         catch (NoSpaceException)
@@ -185,8 +188,10 @@ internal sealed class RecordFiles : IDisposable
         }
     }
 
-    /// <summary>Replaces the journal by the content, with <paramref name="ahead"/> more bytes preallocated.</summary>
-    private void StartJournal(ReadOnlySpan<byte> content, long ahead)
+    /// <summary>
+    /// Replaces the journal by the content, with <paramref name="extraBytes"/> more bytes preallocated.
+    /// </summary>
+    private void StartJournal(ReadOnlySpan<byte> content, long extraBytes)
     {
         using (var previous = _journal)
         {
@@ -194,30 +199,31 @@ internal sealed class RecordFiles : IDisposable
             if (previous is not null) DurableFile.Close(previous);
         }
 
-        DurableFile.Replace(Log, content, ahead);
-        _allocated = content.Length + ahead;
-        _foldAt = 0;
+        DurableFile.Replace(JournalPath, content, extraBytes);
+        _allocatedEnd = content.Length + extraBytes;
+        _retryFoldAtLength = 0;
         OpenJournal();
     }
 
     private void OpenJournal()
     {
-        _journal = new FileStream(Log, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
+        _journal = new FileStream(JournalPath, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
         _journal.Seek(0, SeekOrigin.End);
     }
 
     private void ApplyNextBatch(in JournalBatch batch)
     {
         // Skip a batch that the snapshot already contains.
-        if (batch.Number <= _batch) return;
-        if (batch.Number != _batch + 1)
-            throw new StoreFault($"{Log}: batch {batch.Number} follows batch {_batch}: a part of the store is missing");
+        if (batch.Number <= _lastBatchNumber) return;
+        if (batch.Number != _lastBatchNumber + 1)
+            throw new StoreFault(
+                $"{JournalPath}: batch {batch.Number} follows batch {_lastBatchNumber}: a part of the store is missing");
         ApplyBatch(batch);
     }
 
     private void ApplyBatch(in JournalBatch batch)
     {
         foreach (var change in batch.Changes) _records.Apply(change);
-        _batch = batch.Number;
+        _lastBatchNumber = batch.Number;
     }
 }

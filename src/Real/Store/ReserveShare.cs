@@ -4,54 +4,57 @@ namespace Ocf.Real;
 /// One part of the <see cref="StoreReserve"/>: a set of placeholder files that reserve inodes. The first of them also
 /// reserves the blocks.
 /// </summary>
-/// <param name="first">The number that names the first file.</param>
-internal sealed class ReserveShare(string folder, int first)
+/// <param name="firstFileNumber">The number that names the first file.</param>
+internal sealed class ReserveShare(string folder, int firstFileNumber)
 {
-    public const int Inodes = 8;
-    private const int Steps = 8;
+    public const int InodeCount = 8;
+    private const int AllocationSteps = 8;
 
-    private long _bytes;
-    private int _inodes;
+    private long _reservedBytes;
+    private int _reservedInodes;
 
     /// <summary>Whether at least half of the bytes and half of the inodes are reserved.</summary>
-    public bool HasHalfOf(long wanted) => 2 * _bytes >= wanted && 2 * _inodes >= Inodes;
+    public bool IsHalfAllocated(long targetBytes) =>
+        2 * _reservedBytes >= targetBytes && 2 * _reservedInodes >= InodeCount;
 
     /// <summary>Allocates the missing blocks and inodes, as far as there is space.</summary>
-    public void Allocate(long wanted)
+    public void Allocate(long targetBytes)
     {
         // An operator who needed space may have deleted the file.
-        if (!File.Exists(FileOf(0)))
+        if (!File.Exists(GetFilePath(0)))
         {
-            _bytes = 0;
-            _inodes = 0;
+            _reservedBytes = 0;
+            _reservedInodes = 0;
         }
 
-        if (_inodes == Inodes && _bytes >= wanted) return;
+        if (_reservedInodes == InodeCount && _reservedBytes >= targetBytes) return;
         Directory.CreateDirectory(folder);
-        using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
-        _bytes = Math.Max(_bytes, Libc.AllocatedBytesOf(FileOf(0)));
+        using var file = File.OpenHandle(GetFilePath(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+        _reservedBytes = Math.Max(_reservedBytes, Libc.AllocatedBytesOf(GetFilePath(0)));
         // Try to allocate everything at once. If that fails, allocate as much as possible in small steps.
-        if (FileSpace.TryAllocate(file, folder, _bytes, wanted)) _bytes = Math.Max(_bytes, wanted);
-        var stepBytes = wanted / Steps;
-        while (_bytes < wanted && FileSpace.TryAllocate(file, folder, _bytes, _bytes + stepBytes)) _bytes += stepBytes;
+        if (FileSpace.TryAllocate(file, folder, _reservedBytes, targetBytes))
+            _reservedBytes = Math.Max(_reservedBytes, targetBytes);
+        var stepBytes = targetBytes / AllocationSteps;
+        while (_reservedBytes < targetBytes && FileSpace.TryAllocate(
+            file, folder, _reservedBytes, _reservedBytes + stepBytes)) _reservedBytes += stepBytes;
 
         // The first file exists by now. The others are empty, and reserve only their inodes.
-        _inodes = Math.Max(1, _inodes);
-        while (_inodes < Inodes)
+        _reservedInodes = Math.Max(1, _reservedInodes);
+        while (_reservedInodes < InodeCount)
         {
-            if (!File.Exists(FileOf(_inodes))) File.Create(FileOf(_inodes)).Dispose();
-            _inodes++;
+            if (!File.Exists(GetFilePath(_reservedInodes))) File.Create(GetFilePath(_reservedInodes)).Dispose();
+            _reservedInodes++;
         }
     }
 
     public void Release()
     {
-        _bytes = 0;
-        _inodes = 0;
-        if (!File.Exists(FileOf(0))) return;
-        for (var i = 0; i < Inodes; i++) File.Delete(FileOf(i));
-        DurableFile.SyncEntry(FileOf(0)); // Otherwise ext4 reuses the blocks only after its next commit.
+        _reservedBytes = 0;
+        _reservedInodes = 0;
+        if (!File.Exists(GetFilePath(0))) return;
+        for (var i = 0; i < InodeCount; i++) File.Delete(GetFilePath(i));
+        DurableFile.SyncEntry(GetFilePath(0)); // Otherwise ext4 reuses the blocks only after its next commit.
     }
 
-    private string FileOf(int number) => Path.Combine(folder, $"{first + number}");
+    private string GetFilePath(int number) => Path.Combine(folder, $"{firstFileNumber + number}");
 }

@@ -10,13 +10,13 @@ internal sealed class SpaceWatch(StoreReserve reserve, Action<DiskMeasured> repo
 {
     private readonly SystemGate _gate = new();
     private Thread? _thread;
-    private DiskMeasured? _last;
+    private DiskMeasured? _lastMeasurement;
     private bool _isStopping;
 
     /// <summary>Starts measuring. The first measurement is made before this returns.</summary>
     public void Start()
     {
-        Measure();
+        MeasureAndReport();
         _thread = new Thread(Loop) { Name = "disk space", IsBackground = true };
         _thread.Start();
     }
@@ -43,16 +43,16 @@ internal sealed class SpaceWatch(StoreReserve reserve, Action<DiskMeasured> repo
                 if (_isStopping) return;
             }
 
-            Measure();
+            MeasureAndReport();
         }
     }
 
-    private void Measure()
+    private void MeasureAndReport()
     {
         if (reserve.Measure() is not { } measured) return;
         // Report changes only, and none while the disk has had plenty of space all along.
-        var staysRoomy = measured.IsRoomy && _last is null or { IsRoomy: true };
-        if (measured != _last && !staysRoomy) report(measured);
-        _last = measured;
+        var stillHasPlentyOfSpace = measured.IsRoomy && _lastMeasurement is null or { IsRoomy: true };
+        if (measured != _lastMeasurement && !stillHasPlentyOfSpace) report(measured);
+        _lastMeasurement = measured;
     }
 }

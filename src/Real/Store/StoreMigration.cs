@@ -19,7 +19,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
     private const ulong OffTag = 0x50;
     private const ulong HistoryTag = 0x51;
     private const ulong OperatorTag = 0x7f;
-    private const int MaxText = 4096;
+    private const int MaxTextLength = 4096;
     private const int MaxOverrides = 10_000;
 
     private readonly List<string> _report = [];
@@ -37,7 +37,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         foreach (var stored in old.Changes)
         {
             var reader = new WireReader(stored.Bytes);
-            if (Read(ref reader) is not { } record || !reader.IsComplete)
+            if (ReadRecord(ref reader) is not { } record || !reader.IsComplete)
                 throw new StoreFault(
                     $"{directory}: a record of kind {stored.Key.Tag} is not valid in format 1, so nothing was "
                     + "migrated. Move the data directory away to join as a new node.");
@@ -50,12 +50,12 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>Reads one record of format 1. Returns null if its tag is unknown.</summary>
-    private Record? Read(ref WireReader reader) => reader.UInt() switch
+    private Record? ReadRecord(ref WireReader reader) => reader.UInt() switch
     {
         BootTag => new BootRecord(reader.UInt(), self, [.. configuration.Nodes.Select(node => node.Name)]),
         PromiseTag => new PromiseRecord(reader.UInt(), reader.Packed<NodeId>(), ReadIncarnations(ref reader)),
         OffTag => new OffRecord(new OffFact(reader.Packed<NodeId>(), reader.UInt(), (OffReason)reader.UpTo(1))),
-        HistoryTag => new FenceHistoryRecord(reader.UInt(), ReadAttempt(ref reader)),
+        HistoryTag => new FenceHistoryRecord(reader.UInt(), ReadFenceEntry(ref reader)),
         OperatorTag => new OperatorRecord(OperatorState.Initial with
         {
             Epoch = reader.UInt(),
@@ -73,7 +73,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         return incarnations;
     }
 
-    private FenceEntry ReadAttempt(ref WireReader reader) => new(
+    private FenceEntry ReadFenceEntry(ref WireReader reader) => new(
         Target: reader.Packed<NodeId>(),
         Coordinator: reader.Packed<NodeId>(),
         Executor: reader.Packed<NodeId>(),
@@ -81,22 +81,23 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         Attempt: Math.Max(0, reader.Int32()),
         Outcome: (FenceOutcome)reader.UpTo(2),
         Took: new TimeSpan(reader.Int()),
-        Text: reader.Text(MaxText));
+        Text: reader.Text(MaxTextLength));
 
     /// <summary>Reads the operator's commands for resources, and drops those for unknown positions.</summary>
     private List<GroupOverride> ReadOverrides(ref WireReader reader)
     {
         List<GroupOverride> overrides = [];
-        for (var left = reader.UpTo(MaxOverrides); left > 0; left--)
+        for (var remaining = reader.UpTo(MaxOverrides); remaining > 0; remaining--)
         {
-            var place = (int)reader.UpTo(int.MaxValue - 1);
+            var position = (int)reader.UpTo(int.MaxValue - 1);
             // Whether the operator wants the resource to run: 0 means not set, 1 no, and 2 yes.
-            bool? isWanted = reader.UpTo(2) switch { 0 => null, 1 => false, _ => true };
+            bool? shouldRun = reader.UpTo(2) switch { 0 => null, 1 => false, _ => true };
             var movedTo = reader.Packed<NodeSet>();
-            var id = configuration.Groups.ElementAtOrDefault(place)?.Id;
+            var id = configuration.Groups.ElementAtOrDefault(position)?.Id;
             var outcome = id is null ? "is dropped, because the file has fewer resources" : $"applies to {id}";
-            _report.Add($"the operator's decision about resource {place + 1} of the cluster file " + outcome);
-            if (id is not null) overrides.Add(new GroupOverride(id, isWanted, movedTo.IsEmpty ? null : movedTo.Lowest));
+            _report.Add($"the operator's decision about resource {position + 1} of the cluster file " + outcome);
+            if (id is not null)
+                overrides.Add(new GroupOverride(id, shouldRun, movedTo.IsEmpty ? null : movedTo.Lowest));
         }
 
         return overrides;

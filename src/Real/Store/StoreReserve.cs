@@ -10,59 +10,60 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class StoreReserve(string directory)
 {
-    private const int Inodes = 2 * ReserveShare.Inodes;
+    private const int InodeCount = 2 * ReserveShare.InodeCount;
     private const string FolderName = "reserve";
 
     private readonly Lock _lock = new();
-    private readonly ReserveShare _forStore = new(Path.Combine(directory, FolderName), first: 0);
-    private readonly ReserveShare _forFiles = new(Path.Combine(directory, FolderName), ReserveShare.Inodes);
-    private int _borrowers;
+    private readonly ReserveShare _storeShare = new(Path.Combine(directory, FolderName), firstFileNumber: 0);
+    private readonly ReserveShare _configurationShare =
+        new(Path.Combine(directory, FolderName), ReserveShare.InodeCount);
+    private int _activeLoans;
     private long _storeLength;
-    private volatile bool _isJournalSpent;
-    private DiskMeasured? _last;
+    private volatile bool _isJournalLow;
+    private DiskMeasured? _lastMeasurement;
 
     /// <summary>How many bytes the journal preallocates beyond its end.</summary>
-    public long Ahead { get; } = ChoosePreallocation(directory);
+    public long PreallocationBytes { get; } = ChoosePreallocation(directory);
 
     /// <summary>
     /// Whether the file system has less free space, or fewer free inodes, than the reserve folder should hold.
     /// </summary>
-    public bool IsNeeded => FileSpace.Of(directory) is { Bytes: > 0 } space
-        && (space.UsableBytes < Wanted || (space.Files > 0 && space.FreeFiles < Inodes));
+    public bool IsSpaceLow => FileSpace.Measure(directory) is { Bytes: > 0 } space
+        && (space.UsableBytes < TargetBytes || (space.Files > 0 && space.FreeFiles < InodeCount));
 
     /// <summary>
     /// The bytes to reserve: enough for a new snapshot, a new journal, and the journal's share again for configuration
     /// files.
     /// </summary>
-    private long Wanted => Volatile.Read(ref _storeLength) + 2 * Ahead;
+    private long TargetBytes => Volatile.Read(ref _storeLength) + 2 * PreallocationBytes;
 
     /// <summary>Records the size of the store, and whether the journal has used half its preallocated space.</summary>
-    /// <param name="left">The bytes that remain preallocated past the end of the journal.</param>
-    public void OnWritten(long storeLength, long left)
+    /// <param name="preallocatedBytesLeft">The bytes that remain preallocated past the end of the journal.</param>
+    public void OnWritten(long storeLength, long preallocatedBytesLeft)
     {
         Volatile.Write(ref _storeLength, storeLength);
-        _isJournalSpent = left <= Ahead / 2;
+        _isJournalLow = preallocatedBytesLeft <= PreallocationBytes / 2;
     }
 
     /// <summary>Resets the journal's state, because the next incarnation preallocates a journal of its own.</summary>
-    public void OnClosed() => _isJournalSpent = false;
+    public void OnClosed() => _isJournalLow = false;
 
     /// <summary>Frees the folder's space if the file system has little else, until the result is disposed.</summary>
-    /// <param name="isNeeded">True to free it in any case, because an allocation has already failed.</param>
-    public Loan Lend(bool isNeeded = false) => isNeeded || IsNeeded ? Release(_forStore, _forFiles) : default;
+    /// <param name="force">True to free it in any case, because an allocation has already failed.</param>
+    public Loan Lend(bool force = false) => force || IsSpaceLow ? Release(_storeShare, _configurationShare) : default;
 
     /// <summary>
     /// Like <c>Lend</c>, but frees only the share for configuration files. A program that floods the disk takes all
     /// space that is freed, so these files must not use the store's share, without which the node has to leave.
     /// </summary>
-    public Loan LendForFiles() => IsNeeded ? Release(_forFiles) : default;
+    public Loan LendForConfigurationFiles() => IsSpaceLow ? Release(_configurationShare) : default;
 
     /// <summary>Reallocates what the reserve lacks, as far as there is space.</summary>
     public void Refill()
     {
         lock (_lock)
-            if (_borrowers == 0)
-                Try(AllocateShares);
+            if (_activeLoans == 0)
+                IgnoreIoErrors(AllocateShares);
     }
 
     /// <summary>
@@ -73,25 +74,25 @@ internal sealed class StoreReserve(string directory)
         lock (_lock)
         {
             // During a loan, repeat the last measurement, because the released space would count as free.
-            if (_borrowers > 0)
+            if (_activeLoans > 0)
             {
-                if (_last is not null && _isJournalSpent) return _last with { HasReserve = false };
-                return _last;
+                if (_lastMeasurement is not null && _isJournalLow) return _lastMeasurement with { HasReserve = false };
+                return _lastMeasurement;
             }
 
-            Try(AllocateShares);
-            var hasReserve = !_isJournalSpent && _forStore.HasHalfOf(Wanted - Ahead);
-            _last = FileSpace.Of(directory) is { Bytes: > 0 } space
+            IgnoreIoErrors(AllocateShares);
+            var hasReserve = !_isJournalLow && _storeShare.IsHalfAllocated(TargetBytes - PreallocationBytes);
+            _lastMeasurement = FileSpace.Measure(directory) is { Bytes: > 0 } space
                 ? new DiskMeasured(space.Bytes, space.FreeBytes, space.Files, space.FreeFiles, hasReserve)
                 : null;
-            return _last;
+            return _lastMeasurement;
         }
     }
 
     /// <summary>Returns a 32nd of the file system's size, within limits, or the maximum if that is unknown.</summary>
     private static long ChoosePreallocation(string storeDirectory)
     {
-        var bytes = FileSpace.Of(storeDirectory).Bytes;
+        var bytes = FileSpace.Measure(storeDirectory).Bytes;
         return bytes > 0
             ? Math.Clamp(bytes / 32, DirectFile.BlockLength, DiskMeasured.ReserveBytes)
             : DiskMeasured.ReserveBytes;
@@ -100,7 +101,7 @@ internal sealed class StoreReserve(string directory)
     /// <summary>
     /// Runs a change and ignores I/O errors. The store's own writes report any error other than a lack of space.
     /// </summary>
-    private static void Try(Action change)
+    private static void IgnoreIoErrors(Action change)
     {
         try
         {
@@ -113,16 +114,16 @@ internal sealed class StoreReserve(string directory)
 
     private void AllocateShares()
     {
-        _forStore.Allocate(Wanted - Ahead);
-        _forFiles.Allocate(Ahead);
+        _storeShare.Allocate(TargetBytes - PreallocationBytes);
+        _configurationShare.Allocate(PreallocationBytes);
     }
 
     private Loan Release(params ReserveShare[] shares)
     {
         lock (_lock)
         {
-            _borrowers++;
-            foreach (var share in shares) Try(share.Release);
+            _activeLoans++;
+            foreach (var share in shares) IgnoreIoErrors(share.Release);
             return new Loan(this);
         }
     }
@@ -131,10 +132,10 @@ internal sealed class StoreReserve(string directory)
     {
         lock (_lock)
         {
-            _borrowers--;
-            if (_borrowers > 0) return;
-            Try(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
-            Try(AllocateShares);
+            _activeLoans--;
+            if (_activeLoans > 0) return;
+            IgnoreIoErrors(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
+            IgnoreIoErrors(AllocateShares);
         }
     }
 

@@ -12,12 +12,12 @@ internal sealed class SyncLatency
     private long _sumTicks;
     private long _lastTicks;
 
-    public void Add(TimeSpan took)
+    public void Add(TimeSpan duration)
     {
         var bucket = 0;
-        while (bucket < BoundsMilliseconds.Length && took.TotalMilliseconds > BoundsMilliseconds[bucket]) bucket++;
-        Volatile.Write(ref _lastTicks, took.Ticks);
-        Interlocked.Add(ref _sumTicks, took.Ticks);
+        while (bucket < BoundsMilliseconds.Length && duration.TotalMilliseconds > BoundsMilliseconds[bucket]) bucket++;
+        Volatile.Write(ref _lastTicks, duration.Ticks);
+        Interlocked.Add(ref _sumTicks, duration.Ticks);
         Interlocked.Increment(ref _counts[bucket]);
     }
 

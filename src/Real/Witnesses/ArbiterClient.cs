@@ -9,10 +9,13 @@ namespace Ocf.Real;
 /// A node's connection to one arbiter. A request opens it if necessary, and the arbiter answers in the order of the
 /// requests. Core decides when to try again.
 /// </summary>
-/// <param name="key">Returns the cluster's current key.</param>
-/// <param name="memory">Persists the arbiter's address, for a start during which the name service is down.</param>
+/// <param name="getKey">Returns the cluster's current key.</param>
+/// <param name="addressStore">
+/// Persists the arbiter's address, for a start during which the name service is down.
+/// </param>
 internal sealed class ArbiterClient(
-    ArbiterAddress arbiter, NodeId self, Func<ClusterKey> key, TimeProvider time, HostNames memory) : IDisposable
+    ArbiterAddress arbiter, NodeId self, Func<ClusterKey> getKey, TimeProvider time,
+    HostNames addressStore) : IDisposable
 {
     public const int MaxPending = 128;
 
@@ -31,43 +34,43 @@ internal sealed class ArbiterClient(
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
-    private readonly CancellationTokenSource _ended = new();
+    private readonly CancellationTokenSource _disposed = new();
     private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
-    private readonly HostNames _names = new(dataDirectory: null) { Resolver = memory.Resolver };
+    private readonly HostNames _resolvedNames = new(dataDirectory: null) { Resolver = addressStore.Resolver };
 
     // Whether the task that connects and exchanges frames is running. There is at most one.
     private bool _isRunning;
 
     // The authenticated connection, the key that it uses, and its idle timer. Null while there is no connection.
-    private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
+    private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _session;
 
     // Set if the connection was closed because of a new key, and no pending request had been sent on it. These requests
     // go to the next connection, because failing them would report a lost arbiter at each key rotation.
-    private bool _reconnects;
+    private bool _mustReconnect;
 
     // The remaining fields are written only by the single running connection task.
     // The address at which the arbiter last passed authentication, and the address of the latest TCP connection.
-    private IPAddress? _proven = memory.LastOf(arbiter);
-    private IPAddress? _connected;
+    private IPAddress? _lastGoodAddress = addressStore.LastAddressOf(arbiter);
+    private IPAddress? _connectedAddress;
 
     // The TLS identity that the arbiter last accepted from this node.
-    private TlsIdentity? _accepted;
+    private TlsIdentity? _acceptedIdentity;
 
     // Set if the last handshake failed, because the last good address may now belong to another machine.
-    private bool _isDoubted;
+    private bool _hasHandshakeFailed;
 
     // The cluster key that the last accepted hello announced.
-    private volatile ClusterKey? _introduced;
+    private volatile ClusterKey? _announcedKey;
 
     /// <summary>
     /// Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a
     /// previous key is still in use.
     /// </summary>
-    public bool HasPresentKey => ReferenceEquals(_introduced, key());
+    public bool HasCurrentKey => ReferenceEquals(_announcedKey, getKey());
 
     /// <summary>Sends a request, and connects first if necessary.</summary>
     /// <returns>The answer and an empty text, or null and the reason why there is no answer.</returns>
-    public async Task<(Message? Message, string Fault)> AskAsync(Message request)
+    public async Task<(Message? Message, string Fault)> SendRequestAsync(Message request)
     {
         var answer = new TaskCompletionSource<byte[]>(TaskCreationOptions.RunContinuationsAsynchronously);
         var frame = ArbiterFrames.Encode(request);
@@ -75,15 +78,15 @@ internal sealed class ArbiterClient(
         {
             if (_pending.Count == MaxPending) return (null, $"{MaxPending} requests have no answer");
             _pending.Enqueue((frame, answer));
-            _open?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
-            if (_open is { } open && !ReferenceEquals(open.Key, key()))
+            _session?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
+            if (_session is { } session && !ReferenceEquals(session.Key, getKey()))
             {
-                _open = null;
-                _reconnects = _pending.Count == 1;
-                open.Connection.Close("the cluster key has changed");
+                _session = null;
+                _mustReconnect = _pending.Count == 1;
+                session.Connection.Close("the cluster key has changed");
             }
 
-            _open?.Connection.Send(frame);
+            _session?.Connection.Send(frame);
             if (!_isRunning) _ = Task.Run(RunAsync);
             _isRunning = true;
         }
@@ -91,7 +94,7 @@ internal sealed class ArbiterClient(
         return ArbiterFrames.Decode(await answer.Task.ConfigureAwait(false));
     }
 
-    public void Dispose() => _ended.Cancel();
+    public void Dispose() => _disposed.Cancel();
 
     /// <summary>Runs one connection until it ends. Then either reconnects, or fails all pending requests.</summary>
     private async Task RunAsync()
@@ -99,39 +102,39 @@ internal sealed class ArbiterClient(
         string reason;
         try
         {
-            reason = await ExchangeAsync(key()).ConfigureAwait(false);
+            reason = await ExchangeAsync(getKey()).ConfigureAwait(false);
         }
         catch (Exception fault)
         {
             // Losing an arbiter must not stop the node, so neither may a bug here. The status shows the error.
-            reason = ArbiterConnection.IsFault(fault) ? fault.Message : $"a bug of ours: {fault.Message}";
+            reason = ArbiterConnection.IsConnectionError(fault) ? fault.Message : $"a bug of ours: {fault.Message}";
         }
 
         lock (_lock)
         {
-            _open = null;
-            _isRunning = _reconnects;
-            _reconnects = false;
+            _session = null;
+            _isRunning = _mustReconnect;
+            _mustReconnect = false;
             if (_isRunning)
             {
                 _ = Task.Run(RunAsync);
                 return;
             }
 
-            while (_pending.TryDequeue(out var lost))
-                lost.Answer.SetResult(ArbiterFrames.Encode(message: null, reason));
+            while (_pending.TryDequeue(out var unanswered))
+                unanswered.Answer.SetResult(ArbiterFrames.Encode(message: null, reason));
         }
     }
 
     /// <summary>Connects, sends the pending requests, and receives answers. Returns why the connection ended.</summary>
-    private async Task<string> ExchangeAsync(ClusterKey present)
+    private async Task<string> ExchangeAsync(ClusterKey currentKey)
     {
-        using var connection = await AuthenticateAsync(present).ConfigureAwait(false);
-        using var ending = _ended.Token.Register(() => connection.Close("the node has stopped"));
-        using var idle = connection.Limit(MaxIdle);
+        using var connection = await AuthenticateAsync(currentKey).ConfigureAwait(false);
+        using var closeOnDispose = _disposed.Token.Register(() => connection.Close("the node has stopped"));
+        using var idleTimer = connection.StartTimeout(MaxIdle);
         lock (_lock)
         {
-            _open = (connection, present, idle);
+            _session = (connection, currentKey, idleTimer);
             foreach (var (frame, _) in _pending) connection.Send(frame);
         }
 
@@ -142,8 +145,8 @@ internal sealed class ArbiterClient(
     {
         lock (_lock)
         {
-            if (!_pending.TryDequeue(out var asked)) throw new IOException("it has answered without a request");
-            asked.Answer.SetResult(frame);
+            if (!_pending.TryDequeue(out var request)) throw new IOException("it has answered without a request");
+            request.Answer.SetResult(frame);
         }
 
         return Task.CompletedTask;
@@ -153,50 +156,52 @@ internal sealed class ArbiterClient(
     /// Connects and authenticates with the current key. If the arbiter does not know that key yet, first introduces it
     /// over a connection authenticated with an earlier key.
     /// </summary>
-    private async Task<ArbiterConnection> AuthenticateAsync(ClusterKey present)
+    private async Task<ArbiterConnection> AuthenticateAsync(ClusterKey currentKey)
     {
-        var own = TlsIdentity.Of(present);
-        var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
-        var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
+        var identity = TlsIdentity.FromClusterKey(currentKey);
+        var hello = new ArbiterHello(currentKey.Name, self, identity.Fingerprint, currentKey.Former is not null);
+        var (connection, refusal) = await SendHelloAsync(identity, hello).ConfigureAwait(false);
         // If the current key was refused, try the previous key and the last accepted one. A hello over such a
         // connection introduces the current key, which is then tried again.
-        var previousIdentity = present.Former is { } previous ? TlsIdentity.Of(previous) : null;
-        foreach (var earlier in new[] { previousIdentity, _accepted })
+        var previousIdentity = currentKey.Former is { } previous ? TlsIdentity.FromClusterKey(previous) : null;
+        foreach (var olderIdentity in new[] { previousIdentity, _acceptedIdentity })
         {
-            if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
-            var introduction = await GreetAsync(earlier, hello).ConfigureAwait(false);
+            if (connection is not null || olderIdentity is null || olderIdentity.Fingerprint == identity.Fingerprint)
+                continue;
+            var introduction = await SendHelloAsync(olderIdentity, hello).ConfigureAwait(false);
             introduction.Connection?.Dispose();
-            (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
+            (connection, refusal) = await SendHelloAsync(identity, hello).ConfigureAwait(false);
         }
 
         if (connection is null) throw new IOException(refusal);
-        _accepted = own;
-        _introduced = present;
-        _proven = _connected;
-        if (_proven is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
+        _acceptedIdentity = identity;
+        _announcedKey = currentKey;
+        _lastGoodAddress = _connectedAddress;
+        if (_lastGoodAddress is { } address) _ = Task.Run(() => addressStore.Remember(arbiter, address));
         return connection;
     }
 
     /// <summary>Connects and sends the hello. Returns the connection, or null and why the arbiter refused.</summary>
-    private async Task<(ArbiterConnection? Connection, string Refusal)> GreetAsync(TlsIdentity own, ArbiterHello hello)
+    private async Task<(ArbiterConnection? Connection, string Refusal)> SendHelloAsync(
+        TlsIdentity identity, ArbiterHello hello)
     {
         var connection = new ArbiterConnection(await ConnectAsync().ConfigureAwait(false), time);
         try
         {
-            using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
-            await connection.ConnectAsync(own, arbiter.Fingerprint).ConfigureAwait(false);
-            _isDoubted = false;
+            using var timeout = connection.StartTimeout(ArbiterConnection.HandshakeTimeout);
+            await connection.ConnectAsync(identity, arbiter.Fingerprint).ConfigureAwait(false);
+            _hasHandshakeFailed = false;
             await connection.WriteAsync(hello.ToFrame()).ConfigureAwait(false);
             var refusal = await connection.ReadAsync().ConfigureAwait(false);
             if (refusal is []) return (connection, "");
             connection.Dispose();
-            return (null, ArbiterFrames.TextOf(refusal));
+            return (null, ArbiterFrames.DecodeText(refusal));
         }
-        catch (Exception fault) when (ArbiterConnection.IsFault(fault))
+        catch (Exception fault) when (ArbiterConnection.IsConnectionError(fault))
         {
-            _isDoubted = true;
+            _hasHandshakeFailed = true;
             connection.Dispose();
-            throw new IOException(connection.ReasonOf(fault), fault);
+            throw new IOException(connection.GetCloseReason(fault), fault);
         }
     }
 
@@ -206,16 +211,16 @@ internal sealed class ArbiterClient(
     /// </summary>
     private async Task<Socket> ConnectAsync()
     {
-        var reason = HostNames.NotResolved(arbiter.Host);
-        await foreach (var address in AddressesAsync().Distinct().ConfigureAwait(false))
+        var reason = HostNames.DescribeUnresolved(arbiter.Host);
+        await foreach (var address in GetAddressesAsync().Distinct().ConfigureAwait(false))
         {
             Socket? socket = null;
             try
             {
                 socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-                using var limit = new CancellationTokenSource(ConnectTimeout, time);
-                await socket.ConnectAsync(address, arbiter.Port, limit.Token).ConfigureAwait(false);
-                _connected = address;
+                using var timeout = new CancellationTokenSource(ConnectTimeout, time);
+                await socket.ConnectAsync(address, arbiter.Port, timeout.Token).ConfigureAwait(false);
+                _connectedAddress = address;
                 return socket;
             }
             catch (Exception fault) when (fault is SocketException or OperationCanceledException)
@@ -231,11 +236,12 @@ internal sealed class ArbiterClient(
     /// <summary>
     /// Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.
     /// </summary>
-    private async IAsyncEnumerable<IPAddress> AddressesAsync()
+    private async IAsyncEnumerable<IPAddress> GetAddressesAsync()
     {
-        if (_proven is not null && !_isDoubted) yield return _proven;
-        if (!IPAddress.TryParse(arbiter.Host, out _)) await _names.LookUpAsync([arbiter.Host]).ConfigureAwait(false);
-        foreach (var address in _names.AddressesOf(arbiter.Host)) yield return address;
-        if (_proven is not null) yield return _proven;
+        if (_lastGoodAddress is not null && !_hasHandshakeFailed) yield return _lastGoodAddress;
+        if (!IPAddress.TryParse(arbiter.Host, out _))
+            await _resolvedNames.LookUpAsync([arbiter.Host]).ConfigureAwait(false);
+        foreach (var address in _resolvedNames.AddressesOf(arbiter.Host)) yield return address;
+        if (_lastGoodAddress is not null) yield return _lastGoodAddress;
     }
 }

@@ -11,26 +11,26 @@ namespace Ocf.Real;
 /// <summary>Either end of a connection between a node and an arbiter: length-prefixed frames over TLS 1.3.</summary>
 internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDisposable
 {
-    public const int MaxFrame = 64 << 10;
+    public const int MaxFrameBytes = 64 << 10;
 
     /// <summary>Frames that may wait for a peer that does not read. One more closes the connection.</summary>
-    public const int MaxWaiting = 256;
+    public const int MaxQueuedFrames = 256;
 
     public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(15);
 
     private static readonly TimeSpan KeepAliveInterval = TimeSpan.FromSeconds(1);
 
     private readonly SslStream _stream = new(new NetworkStream(socket, ownsSocket: true));
-    private readonly Channel<byte[]> _waiting = Channel.CreateBounded<byte[]>(MaxWaiting);
+    private readonly Channel<byte[]> _sendQueue = Channel.CreateBounded<byte[]>(MaxQueuedFrames);
     private readonly CancellationTokenSource _closed = new();
-    private string? _reason;
+    private string? _closeReason;
 
     public CancellationToken Closed => _closed.Token;
 
     /// <summary>
     /// A chain policy without network access. By default a peer's certificate could make this process fetch a URL.
     /// </summary>
-    private static X509ChainPolicy Offline => new()
+    private static X509ChainPolicy OfflineChainPolicy => new()
     {
         TrustMode = X509ChainTrustMode.CustomRootTrust,
         RevocationMode = X509RevocationMode.NoCheck,
@@ -38,48 +38,50 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     };
 
     /// <summary>Whether a peer or the network can cause this exception.</summary>
-    public static bool IsFault(Exception fault) => fault is IOException or SocketException or AuthenticationException
-        or CryptographicException or OperationCanceledException;
+    public static bool IsConnectionError(Exception fault) =>
+        fault is IOException or SocketException or AuthenticationException
+            or CryptographicException or OperationCanceledException;
 
     /// <summary>Performs the TLS handshake as the server, which is the arbiter's side.</summary>
     /// <returns>The fingerprint of the key that the peer has proved to hold. The caller authorises it.</returns>
-    public async Task<string> AcceptAsync(TlsIdentity own)
+    public async Task<string> AcceptAsync(TlsIdentity identity)
     {
         socket.NoDelay = true;
         var options = new SslServerAuthenticationOptions
         {
-            ServerCertificateContext = own.Certificate,
+            ServerCertificateContext = identity.Certificate,
             EnabledSslProtocols = SslProtocols.Tls13,
             AllowTlsResume = false,
             ClientCertificateRequired = true,
-            CertificateChainPolicy = Offline,
+            CertificateChainPolicy = OfflineChainPolicy,
             RemoteCertificateValidationCallback = (_, certificate, _, _) =>
-                certificate is not null || Refuse("it has no certificate"),
+                certificate is not null || RejectCertificate("it has no certificate"),
         };
         await _stream.AuthenticateAsServerAsync(options, _closed.Token).ConfigureAwait(false);
-        return TlsIdentity.FingerprintOf(_stream.RemoteCertificate);
+        return TlsIdentity.ComputeFingerprint(_stream.RemoteCertificate);
     }
 
     /// <summary>Performs the TLS handshake as the client, which is the node's side.</summary>
-    /// <param name="pinned">The fingerprint that the arbiter must have.</param>
-    public Task ConnectAsync(TlsIdentity own, string pinned)
+    /// <param name="pinnedFingerprint">The fingerprint that the arbiter must have.</param>
+    public Task ConnectAsync(TlsIdentity identity, string pinnedFingerprint)
     {
         socket.NoDelay = true;
         var options = new SslClientAuthenticationOptions
         {
-            ClientCertificateContext = own.Certificate,
+            ClientCertificateContext = identity.Certificate,
             EnabledSslProtocols = SslProtocols.Tls13,
             AllowTlsResume = false,
-            CertificateChainPolicy = Offline,
+            CertificateChainPolicy = OfflineChainPolicy,
             RemoteCertificateValidationCallback = (_, certificate, _, _) =>
-                TlsIdentity.FingerprintOf(certificate) == pinned
-                || Refuse("its fingerprint is not that of the cluster file; compare with 'ocf arbiter status' there"),
+                TlsIdentity.ComputeFingerprint(certificate) == pinnedFingerprint
+                || RejectCertificate(
+                    "its fingerprint is not that of the cluster file; compare with 'ocf arbiter status' there"),
         };
         return _stream.AuthenticateAsClientAsync(options, _closed.Token);
     }
 
     /// <summary>Starts a timer that closes the connection, unless the caller disposes of the timer in time.</summary>
-    public ITimer Limit(TimeSpan timeout) => time.CreateTimer(
+    public ITimer StartTimeout(TimeSpan timeout) => time.CreateTimer(
         _ => Close($"no answer for {timeout.TotalSeconds} s"), null, timeout, Timeout.InfiniteTimeSpan);
 
     /// <summary>Reads one frame, and returns its content without the length prefix.</summary>
@@ -88,7 +90,8 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
         var header = new byte[sizeof(uint)];
         await _stream.ReadExactlyAsync(header, _closed.Token).ConfigureAwait(false);
         var length = BinaryPrimitives.ReadUInt32BigEndian(header);
-        if (length > MaxFrame) throw new IOException($"a frame of {length} bytes, and the limit is {MaxFrame}");
+        if (length > MaxFrameBytes)
+            throw new IOException($"a frame of {length} bytes, and the limit is {MaxFrameBytes}");
         var content = new byte[length];
         await _stream.ReadExactlyAsync(content, _closed.Token).ConfigureAwait(false);
         return content;
@@ -105,7 +108,7 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     /// <summary>Queues a frame without blocking. May be called on any thread.</summary>
     public void Send(byte[] content)
     {
-        if (!_waiting.Writer.TryWrite(content)) Close($"the peer has not read {MaxWaiting} messages");
+        if (!_sendQueue.Writer.TryWrite(content)) Close($"the peer has not read {MaxQueuedFrames} messages");
     }
 
     /// <summary>Exchanges frames until the connection ends, and returns why. Empty frames keep it alive.</summary>
@@ -115,21 +118,21 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     public async Task<string> RunAsync(TimeSpan maxSilence, Func<byte[], Task> receive)
     {
         using var keepAlive = time.CreateTimer(_ => Send([]), null, KeepAliveInterval, KeepAliveInterval);
-        var writing = WriteWaitingAsync();
+        var writing = WriteQueuedFramesAsync();
         try
         {
             while (true)
             {
                 byte[] frame;
-                using (Limit(maxSilence)) frame = await ReadAsync().ConfigureAwait(false);
+                using (StartTimeout(maxSilence)) frame = await ReadAsync().ConfigureAwait(false);
                 if (frame.Length > 0) await receive(frame).ConfigureAwait(false);
             }
         }
-        catch (Exception fault) when (IsFault(fault))
+        catch (Exception fault) when (IsConnectionError(fault))
         {
-            Close(ReasonOf(fault));
+            Close(GetCloseReason(fault));
             await writing.ConfigureAwait(false);
-            return ReasonOf(fault);
+            return GetCloseReason(fault);
         }
     }
 
@@ -139,35 +142,36 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     public void Close(string reason)
     {
         // Only the first reason counts.
-        var isFirstClose = Interlocked.CompareExchange(ref _reason, reason, null) is null;
+        var isFirstClose = Interlocked.CompareExchange(ref _closeReason, reason, null) is null;
         if (isFirstClose) _ = _closed.CancelAsync();
     }
 
     /// <summary>Returns the reason given to <see cref="Close"/>, or else a description of the exception.</summary>
-    public string ReasonOf(Exception fault) =>
-        _reason ?? (fault is EndOfStreamException ? "the connection was closed" : fault.GetBaseException().Message);
+    public string GetCloseReason(Exception fault) =>
+        _closeReason
+            ?? (fault is EndOfStreamException ? "the connection was closed" : fault.GetBaseException().Message);
 
     public void Dispose() => _stream.Dispose();
 
     /// <summary>
     /// Rejects a certificate and records the reason, which the handshake's exception would not contain.
     /// </summary>
-    private bool Refuse(string reason)
+    private bool RejectCertificate(string reason)
     {
         Close(reason);
         return false;
     }
 
-    private async Task WriteWaitingAsync()
+    private async Task WriteQueuedFramesAsync()
     {
         try
         {
-            await foreach (var frame in _waiting.Reader.ReadAllAsync(_closed.Token).ConfigureAwait(false))
+            await foreach (var frame in _sendQueue.Reader.ReadAllAsync(_closed.Token).ConfigureAwait(false))
                 await WriteAsync(frame).ConfigureAwait(false);
         }
-        catch (Exception fault) when (IsFault(fault))
+        catch (Exception fault) when (IsConnectionError(fault))
         {
-            Close(ReasonOf(fault));
+            Close(GetCloseReason(fault));
         }
     }
 }

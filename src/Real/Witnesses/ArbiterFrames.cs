@@ -25,7 +25,7 @@ internal static class ArbiterFrames
     /// <summary>Returns the message and an empty text, or null and the error.</summary>
     public static (Message? Message, string Fault) Decode(byte[] frame)
     {
-        if (frame is [0, .. var text]) return (null, TextOf(text));
+        if (frame is [0, .. var text]) return (null, DecodeText(text));
         if (Composition.Codec.DecodeMessage(frame) is { } message) return (message, "");
         return (null, "the node and the arbiter do not understand each other; upgrade the older one");
     }
@@ -33,6 +33,7 @@ internal static class ArbiterFrames
     /// <summary>
     /// Decodes a peer's text, shortened and without control characters, because it is shown in logs and terminals.
     /// </summary>
-    public static string TextOf(byte[] bytes) =>
-        string.Concat(Encoding.UTF8.GetString(bytes).Where(letter => !char.IsControl(letter)).Take(MaxTextLength));
+    public static string DecodeText(byte[] bytes) =>
+        string.Concat(
+            Encoding.UTF8.GetString(bytes).Where(character => !char.IsControl(character)).Take(MaxTextLength));
 }

@@ -19,15 +19,16 @@ internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerpr
     public static ArbiterHello? Parse(byte[] frame)
     {
         var words = Encoding.UTF8.GetString(frame).Split(' ');
-        if (words is not [Protocol, var cluster, var node, var key, var previous, ..]) return null;
-        if (!IsClusterName(cluster) || !TlsIdentity.IsFingerprint(key)) return null;
+        if (words is not [Protocol, var cluster, var node, var fingerprint, var previous, ..]) return null;
+        if (!IsClusterName(cluster) || !TlsIdentity.IsFingerprint(fingerprint)) return null;
         if (!bool.TryParse(previous, out var hasPrevious)) return null;
         if (!byte.TryParse(node, CultureInfo.InvariantCulture, out var number)) return null;
-        return number < NodeSet.Capacity ? new(cluster, new NodeId(number), key, hasPrevious) : null;
+        return number < NodeSet.Capacity ? new(cluster, new NodeId(number), fingerprint, hasPrevious) : null;
     }
 
     public static bool IsClusterName(string text) =>
-        text.Length is > 0 and < 256 && !text.Any(letter => char.IsWhiteSpace(letter) || char.IsControl(letter));
+        text.Length is > 0 and < 256
+            && !text.Any(character => char.IsWhiteSpace(character) || char.IsControl(character));
 
     public byte[] ToFrame() =>
         Encoding.UTF8.GetBytes($"{Protocol} {Cluster} {Node.Index} {Fingerprint} {HasPreviousKey}");

@@ -20,9 +20,9 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
 {
     public const int MinBytes = 1 << 20;
 
-    private const int Block = DirectFile.BlockLength;
-    private const int ContentAt = 16;
-    private const int SectorLength = ContentAt + QuorumDiskCall.MaxSectorBytes;
+    private const int BlockLength = DirectFile.BlockLength;
+    private const int ContentOffset = 16;
+    private const int SectorLength = ContentOffset + QuorumDiskCall.MaxSectorBytes;
     private const string Magic = "ocf quorum disk 1 ";
 
     /// <summary>
@@ -37,18 +37,18 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     /// </summary>
     private const int MaxReads = 3;
 
-    private byte[] Header => Encoding.UTF8.GetBytes(Magic + cluster);
+    private byte[] HeaderContent => Encoding.UTF8.GetBytes(Magic + cluster);
 
     /// <summary>Gives an empty device a header. Never writes to one with other data.</summary>
-    /// <param name="replaces">Whether an existing quorum disk may be erased.</param>
-    public void Initialise(bool replaces)
+    /// <param name="overwrite">Whether an existing quorum disk may be erased.</param>
+    public void Initialise(bool overwrite)
     {
         using var file = new DirectFile(path);
         var length = file.Open();
         if (length < MinBytes) throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
         if (ReadHeader(file) is { } header)
         {
-            if (!replaces)
+            if (!overwrite)
                 throw new IOException(
                     $"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
         }
@@ -58,11 +58,11 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         }
 
         // Write identity zero first, so that a running node cannot use the disk until all blocks are erased.
-        Write(file, index: 0, identity: 0, Header);
+        WriteBlock(file, index: 0, identity: 0, HeaderContent);
         using var zeros = new AlignedBlocks(NodeSet.Capacity);
         zeros.Bytes.Clear();
-        file.Write(zeros.Bytes, Block);
-        Write(file, index: 0, NewIdentity(), Header);
+        file.Write(zeros.Bytes, BlockLength);
+        WriteBlock(file, index: 0, NewIdentity(), HeaderContent);
     }
 
     /// <inheritdoc cref="QuorumDiskCall"/>
@@ -73,18 +73,19 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         if (call.Identity == identity && call.Erases)
         {
             identity = NewIdentity();
-            Write(file, index: 0, identity, Header);
+            WriteBlock(file, index: 0, identity, HeaderContent);
         }
         else if (call.Identity == identity)
         {
-            Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
+            WriteBlock(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
         }
 
         using var blocks = new AlignedBlocks(NodeSet.Capacity);
-        Read(file, blocks.Bytes, Block);
+        ReadBlocks(file, blocks.Bytes, BlockLength);
         var sectors = new Payload[NodeSet.Capacity];
         for (var node = 0; node < sectors.Length; node++)
-            sectors[node] = new Payload(SectorOf(file, node, blocks.Bytes.Slice(node * Block, Block), identity));
+            sectors[node] =
+                new Payload(GetNodeContent(file, node, blocks.Bytes.Slice(node * BlockLength, BlockLength), identity));
         if (ReadIdentity(file) != identity) throw new IOException($"{path} has just been initialised again");
         return new QuorumDiskReply(call.Id, identity, sectors);
     });
@@ -92,38 +93,38 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     private static ulong NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
     /// <summary>Decodes a block. Returns null if its checksum or length is wrong.</summary>
-    private static (ulong Identity, byte[] Content)? Parse(ReadOnlySpan<byte> block)
+    private static (ulong Identity, byte[] Content)? ParseBlock(ReadOnlySpan<byte> block)
     {
         var length = BinaryPrimitives.ReadInt32LittleEndian(block[4..]);
         var isCrcValid = BinaryPrimitives.ReadUInt32LittleEndian(block) == Crc32.HashToUInt32(block[4..SectorLength]);
         if (!isCrcValid || length is < 0 or > QuorumDiskCall.MaxSectorBytes) return null;
-        return (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentAt, length).ToArray());
+        return (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentOffset, length).ToArray());
     }
 
-    private static void Write(ISharedDisk file, int index, ulong identity, ReadOnlySpan<byte> content)
+    private static void WriteBlock(ISharedDisk file, int index, ulong identity, ReadOnlySpan<byte> content)
     {
         using var buffer = new AlignedBlocks(1);
         var block = buffer.Bytes;
         block.Clear();
         BinaryPrimitives.WriteInt32LittleEndian(block[4..], content.Length);
         BinaryPrimitives.WriteUInt64LittleEndian(block[8..], identity);
-        content.CopyTo(block[ContentAt..SectorLength]);
+        content.CopyTo(block[ContentOffset..SectorLength]);
         BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32.HashToUInt32(block[4..SectorLength]));
-        file.Write(block, index * Block);
+        file.Write(block, index * BlockLength);
     }
 
     /// <summary>
     /// Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.
     /// </summary>
-    private byte[] SectorOf(ISharedDisk file, int node, Span<byte> block, ulong identity)
+    private byte[] GetNodeContent(ISharedDisk file, int node, Span<byte> block, ulong identity)
     {
         for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)
         {
             // Ignore a block with another identity: a delayed write may land after the disk has been initialised again.
-            if (Parse(block) is { } sector) return sector.Identity == identity ? sector.Content : [];
+            if (ParseBlock(block) is { } sector) return sector.Identity == identity ? sector.Content : [];
             if (reads == MaxReads)
                 throw new IOException($"{path}: block {1 + node} is damaged; run: ocf quorum disk init --force {path}");
-            Read(file, block, (1 + node) * Block);
+            ReadBlocks(file, block, (1 + node) * BlockLength);
         }
 
         return [];
@@ -144,8 +145,8 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     private (ulong Identity, string Cluster)? ReadHeader(ISharedDisk file)
     {
         using var block = new AlignedBlocks(1);
-        Read(file, block.Bytes, at: 0);
-        if (Parse(block.Bytes) is not { } header) return null;
+        ReadBlocks(file, block.Bytes, offset: 0);
+        if (ParseBlock(block.Bytes) is not { } header) return null;
         var text = Encoding.UTF8.GetString(header.Content);
         return text.StartsWith(Magic, StringComparison.Ordinal) ? (header.Identity, text[Magic.Length..]) : null;
     }
@@ -156,24 +157,24 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     /// </summary>
     private void CheckEmpty(ISharedDisk file, long length)
     {
-        using var part = new AlignedBlocks(MinBytes / Block);
-        var last = length / Block * Block - MinBytes;
-        for (var next = 0; next <= CheckedBytes; next += MinBytes)
+        using var chunk = new AlignedBlocks(MinBytes / BlockLength);
+        var lastChunkOffset = length / BlockLength * BlockLength - MinBytes;
+        for (var chunkStart = 0; chunkStart <= CheckedBytes; chunkStart += MinBytes)
         {
             // The final round checks the end of the device.
-            var at = next < CheckedBytes ? Math.Min(next, last) : last;
-            Read(file, part.Bytes, at);
-            var found = part.Bytes.IndexOfAnyExcept((byte)0);
-            if (found >= 0)
+            var offset = chunkStart < CheckedBytes ? Math.Min(chunkStart, lastChunkOffset) : lastChunkOffset;
+            ReadBlocks(file, chunk.Bytes, offset);
+            var nonZeroIndex = chunk.Bytes.IndexOfAnyExcept((byte)0);
+            if (nonZeroIndex >= 0)
                 throw new IOException(
-                    $"{path} has other data at byte {at + found}, so nothing was written; "
+                    $"{path} has other data at byte {offset + nonZeroIndex}, so nothing was written; "
                     + "if nothing needs that data, fill the device with zeros first");
         }
     }
 
-    private void Read(ISharedDisk file, Span<byte> blocks, long at)
+    private void ReadBlocks(ISharedDisk file, Span<byte> blocks, long offset)
     {
-        if (file.Read(blocks, at) < blocks.Length)
+        if (file.Read(blocks, offset) < blocks.Length)
             throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
     }
 }

@@ -14,7 +14,7 @@ internal sealed class TlsIdentity
     public const int SecretBytes = 32;
 
     /// <summary>Caches the identity of each key, because a node whose arbiter is down reconnects repeatedly.</summary>
-    private static readonly ConditionalWeakTable<ClusterKey, TlsIdentity> Derived = [];
+    private static readonly ConditionalWeakTable<ClusterKey, TlsIdentity> Cache = [];
 
     public TlsIdentity(byte[] secret)
     {
@@ -23,7 +23,7 @@ internal sealed class TlsIdentity
         using var key = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
         var certificate = new CertificateRequest("CN=ocf", key, HashAlgorithmName.SHA256)
             .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(1000));
-        Fingerprint = FingerprintOf(certificate);
+        Fingerprint = ComputeFingerprint(certificate);
         Certificate = SslStreamCertificateContext.Create(certificate, null, offline: true);
     }
 
@@ -36,12 +36,12 @@ internal sealed class TlsIdentity
     /// Derives the cluster's identity from the cluster key. It is the same on every node, so there is no second secret
     /// to distribute.
     /// </summary>
-    public static TlsIdentity Of(ClusterKey key) =>
-        Derived.GetValue(key, _ => new(key.Derive("arbiter client", context: [], SecretBytes)));
+    public static TlsIdentity FromClusterKey(ClusterKey key) =>
+        Cache.GetValue(key, _ => new(key.Derive("arbiter client", context: [], SecretBytes)));
 
     /// <returns>Empty if there is no certificate.</returns>
-    public static string FingerprintOf(X509Certificate? certificate) => certificate is X509Certificate2 known
-        ? Convert.ToHexStringLower(SHA256.HashData(known.PublicKey.ExportSubjectPublicKeyInfo()))
+    public static string ComputeFingerprint(X509Certificate? certificate) => certificate is X509Certificate2 x509
+        ? Convert.ToHexStringLower(SHA256.HashData(x509.PublicKey.ExportSubjectPublicKeyInfo()))
         : "";
 
     public static bool IsFingerprint(string text) =>

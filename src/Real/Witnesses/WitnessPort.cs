@@ -20,11 +20,11 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     /// Serialises the access to each quorum disk. It is static, because a hung write must also block the next
     /// incarnation in this process. The lock of <see cref="DiskServer"/> blocks the next process.
     /// </summary>
-    private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskTurns = new();
+    private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskLocks = new();
 
     private readonly ConcurrentDictionary<ArbiterAddress, ArbiterClient> _clients = [];
     private readonly ConcurrentDictionary<string, ISharedDisk?> _disks = [];
-    private readonly CancellationTokenSource _ended = new();
+    private readonly CancellationTokenSource _disposed = new();
     private volatile ClusterKey _key = key;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -35,37 +35,41 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     public SharedDisks? Disks { get; init; }
 
     /// <inheritdoc cref="KeyResult.Arbiters"/>
-    public IEnumerable<string> WithPresentKey =>
-        _clients.Where(each => each.Value.HasPresentKey).Select(each => $"{each.Key.Host}:{each.Key.Port}");
+    public IEnumerable<string> ArbitersWithCurrentKey =>
+        _clients.Where(each => each.Value.HasCurrentKey).Select(each => $"{each.Key.Host}:{each.Key.Port}");
 
     /// <summary>Starts a call without waiting for it. Each lambda builds the reply for a call that fails.</summary>
     public void Ask(int component, WitnessCall call) => _ = call switch
     {
-        ArbiterCall asked =>
-            ReplyAsync(component, call, AskAsync(asked), why => new ArbiterReply(call.Id, Answer: null, why)),
-        HeuristicsCall run => ReplyAsync(component, call, RunAsync(run), why => new HeuristicsReply(call.Id, why)),
-        QuorumDiskCall disk =>
-            ReplyAsync(component, call, ExchangeAsync(disk), why =>
-                new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], why)),
+        ArbiterCall arbiterCall =>
+            ReplyAsync(component, call, CallArbiterAsync(arbiterCall), reason =>
+                new ArbiterReply(call.Id, Answer: null, reason)),
+        HeuristicsCall heuristicsCall =>
+            ReplyAsync(component, call, RunAsync(heuristicsCall), reason => new HeuristicsReply(call.Id, reason)),
+        QuorumDiskCall diskCall =>
+            ReplyAsync(component, call, CallQuorumDiskAsync(diskCall), reason =>
+                new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], reason)),
         _ => throw new InvariantViolation($"no witness takes {call.GetType().Name}"),
     };
 
     /// <summary>Switches to new keys. Connections are reopened only if the keys differ from the current ones.</summary>
-    public void Replace(ClusterKey next)
+    public void ReplaceKey(ClusterKey next)
     {
         // The keys are the same if each new key is found at the same position among the current ones.
-        var hasSameKeys = next.Known.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.Known.Length));
+        var hasSameKeys =
+            next.AcceptedKeys.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.AcceptedKeys.Length));
         if (!hasSameKeys) _key = next;
     }
 
     public void Dispose()
     {
-        _ended.Cancel();
+        _disposed.Cancel();
         foreach (var client in _clients.Values) client.Dispose();
     }
 
     /// <summary>Awaits the work and delivers its reply. If the work throws, delivers a failure reply.</summary>
-    private async Task ReplyAsync(int component, WitnessCall call, Task<Reply> work, Func<string, Reply> failure)
+    private async Task ReplyAsync(
+        int component, WitnessCall call, Task<Reply> work, Func<string, Reply> createFailureReply)
     {
         Reply result;
         try
@@ -74,21 +78,23 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         }
         catch (Exception fault)
         {
-            var isLate = fault is TimeoutException or OperationCanceledException;
-            result = failure(isLate ? $"no answer within {call.Timeout.TotalSeconds} s" : fault.Message);
+            var hasTimedOut = fault is TimeoutException or OperationCanceledException;
+            result =
+                createFailureReply(hasTimedOut ? $"no answer within {call.Timeout.TotalSeconds} s" : fault.Message);
         }
 
-        if (!_ended.IsCancellationRequested) reply(component, result);
+        if (!_disposed.IsCancellationRequested) reply(component, result);
     }
 
-    private async Task<Reply> AskAsync(ArbiterCall call)
+    private async Task<Reply> CallArbiterAsync(ArbiterCall call)
     {
         if (!_clients.TryGetValue(call.Arbiter, out var client))
         {
             client = new ArbiterClient(call.Arbiter, self, () => _key, Time, Hosts);
             _clients[call.Arbiter] = client;
         }
-        var (answer, fault) = await client.AskAsync(call.Request).WaitAsync(call.Timeout, Time).ConfigureAwait(false);
+        var (answer, fault) =
+            await client.SendRequestAsync(call.Request).WaitAsync(call.Timeout, Time).ConfigureAwait(false);
         return new ArbiterReply(call.Id, answer, fault);
     }
 
@@ -121,16 +127,16 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     }
 
     /// <summary>Writes this node's block of a quorum disk and reads all blocks, one call per disk at a time.</summary>
-    private async Task<Reply> ExchangeAsync(QuorumDiskCall call)
+    private async Task<Reply> CallQuorumDiskAsync(QuorumDiskCall call)
     {
         using var timeout = new CancellationTokenSource(call.Timeout, Time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _ended.Token);
-        var turn = DiskTurns.GetOrAdd((call.Device, self), _ => new SemaphoreSlim(1));
-        await turn.WaitAsync(limit.Token).ConfigureAwait(false);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _disposed.Token);
+        var diskLock = DiskLocks.GetOrAdd((call.Device, self), _ => new SemaphoreSlim(1));
+        await diskLock.WaitAsync(cancellation.Token).ConfigureAwait(false);
         // Use a dedicated thread, because a disk may hang.
         var exchange = Task.Factory.StartNew(
             Exchange, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        return await exchange.WaitAsync(limit.Token).ConfigureAwait(false);
+        return await exchange.WaitAsync(cancellation.Token).ConfigureAwait(false);
 
         Reply Exchange()
         {
@@ -141,7 +147,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
             }
             finally
             {
-                turn.Release();
+                diskLock.Release();
             }
         }
     }

@@ -83,7 +83,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
                 return;
             }
 
-            var digest = Claim.That.Digest(facts);
+            var digest = Claim.That.HashExplanation(facts);
             if (digest == _lastDigest) return;
             _last = Claim.That.Explain(facts);
             _lastDigest = digest;

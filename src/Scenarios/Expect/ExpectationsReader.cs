@@ -84,7 +84,7 @@ internal sealed class ExpectationsReader(
     {
         foreach (var item in context.Values.List(node, $"'{key}'"))
         {
-            if (context.Values.Named(item, "claim") is not { } claim) continue;
+            if (context.Values.MappingWithId(item, "claim") is not { } claim) continue;
             if (ReadClaim(claim, key, kind) is { } read) _claims.Add(read);
         }
     }
@@ -93,7 +93,7 @@ internal sealed class ExpectationsReader(
     {
         var histories = new HistoryReader(context, workloads);
         foreach (var item in context.Values.List(node, "'history'"))
-            if (context.Values.Named(item, "claim") is { } reader
+            if (context.Values.MappingWithId(item, "claim") is { } reader
                 && histories.Read(reader, otherwise => ReadId(reader, otherwise)) is { } claim)
                 _claims.Add(claim);
     }

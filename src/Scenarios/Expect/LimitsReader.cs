@@ -76,7 +76,7 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         if (context.Values.Scalar(node, $"'{key}'") is not { } scalar) return null;
         var text = scalar.Value.Trim();
         var sign = LeadingSign(text);
-        if (Comparisons.Read(sign) is not { } comparison)
+        if (Comparisons.Parse(sign) is not { } comparison)
         {
             context.Error(scalar.Place, Codes.BadNumber, $"'{text}' is not a bound; write it as \"< 30s\" or \"<= 3\"");
             return null;

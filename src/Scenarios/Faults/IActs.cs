@@ -21,7 +21,7 @@ internal interface IActs
     IRecoveryActs Recovery { get; }
 
     /// <summary>Ends the cluster process at once, and nothing else.</summary>
-    void Kill(NodeId node, string why);
+    void Kill(NodeId node, string reason);
 
     /// <summary>Starts the cluster process, if the machine is on and it does not run.</summary>
     void Start(NodeId node);
@@ -30,7 +30,7 @@ internal interface IActs
     void KillAgent(NodeId node);
 
     /// <param name="keepsUnsynced">Writes that were not synced reach the disk, as with a lucky cache.</param>
-    void CutPower(NodeId node, string why, bool keepsUnsynced = false);
+    void CutPower(NodeId node, string reason, bool keepsUnsynced = false);
 
     /// <summary>The machine boots and starts its cluster process. One that is suspended wakes up.</summary>
     /// <param name="bootsIn">How long it takes to boot; null for the usual time.</param>

@@ -11,10 +11,10 @@ internal interface IRecoveryActs
     bool HasBackup { get; }
 
     /// <param name="lost">The nodes that are declared lost, which have no power.</param>
-    void Recover(NodeId node, NodeSet lost, Action<string?> then);
+    void Recover(NodeId node, NodeSet lost, Action<string?> onDone);
 
-    void Backup(NodeId node, Action<string?> then);
+    void Backup(NodeId node, Action<string?> onDone);
 
     /// <summary>Restores the last backup onto the empty disk of a machine without power.</summary>
-    void Restore(NodeId node, Action<string?> then);
+    void Restore(NodeId node, Action<string?> onDone);
 }

@@ -13,7 +13,7 @@ internal static class FlowText
         JsonValueKind.Object =>
             $"{{{string.Join(", ", value.EnumerateObject().Select(each => $"{each.Name}: {Write(each.Value)}"))}}}",
         JsonValueKind.String =>
-            YamlWriter.TextOf(new YamlScalar(Place: default, value.GetString() ?? "", IsPlain: true)),
+            YamlWriter.FormatScalar(new YamlScalar(Place: default, value.GetString() ?? "", IsPlain: true)),
         _ => value.GetRawText(),
     };
 }

@@ -41,7 +41,7 @@ internal sealed record Transition(int Index, string Name, string Meaning)
 
     /// <summary>Returns the transitions that the condition refers to.</summary>
     public static IEnumerable<Transition> In(Condition? condition) =>
-        All.Where(each => condition?.Asks(each.Name) == true);
+        All.Where(each => condition?.CallsFunction(each.Name) == true);
 }
 
 /// <summary>

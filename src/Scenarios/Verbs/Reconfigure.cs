@@ -302,7 +302,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (rules.TwoNode && reading.Cluster.Fencing.Any(device => !device.IsShared))
             reading.Error(value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
         var hasZones = change.Zones is { } zones ? zones.Count > 0 : MostVotes.HasZones(reading.Cluster);
-        if (hasZones && ZoneCheck.CountsNodes(rules) is { } option)
+        if (hasZones && ZoneCheck.FindNodeCountingOption(rules) is { } option)
             reading.Error(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
         return rules;
     }

@@ -20,7 +20,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     public IReadOnlyList<Workload> Read(YamlNode? node)
     {
         foreach (var item in context.Values.List(node, "'workload'"))
-            if (context.Values.Named(item, "workload") is { } reader)
+            if (context.Values.MappingWithId(item, "workload") is { } reader)
                 _read.Add(ReadOne(reader));
         return _read;
     }

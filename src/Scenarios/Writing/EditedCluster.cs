@@ -14,7 +14,7 @@ internal sealed class EditedCluster(
     private List<string> _edits = [];
     private ClusterChange _change = new();
 
-    private ClusterEdits Edits => field ??= new ClusterEdits(first, ClusterWriter.Tree(first));
+    private ClusterEdits Edits => field ??= new ClusterEdits(first, ClusterWriter.BuildTree(first));
 
     public string? Apply(ClusterChange change) => TryApply(_edits, change);
 

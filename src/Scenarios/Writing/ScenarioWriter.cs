@@ -38,7 +38,7 @@ public static class ScenarioWriter
                 ? new ClusterWriter(other.Configuration, defaultName: "", other.Devices, other.Clocks).Write()
                 : null)
             .AddUnlessEmpty("network", Network(scenario))
-            .Add("agents", AgentModelsWriter.Tree(scenario.Agents))
+            .Add("agents", AgentModelsWriter.BuildTree(scenario.Agents))
             .Add("workload", Workloads(scenario))
             .Add("steps", new StepWriter(scenario.Cluster, scenario.Steps).Write())
             .Add("expect", new ExpectationsWriter(scenario).Write(scenario.Expect))

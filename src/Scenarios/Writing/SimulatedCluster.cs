@@ -39,7 +39,7 @@ public static class SimulatedCluster
                 Disk = WithoutCommands(cluster.Quorum.Disk),
             },
         };
-        return ClusterWriter.Tree(plain, devices);
+        return ClusterWriter.BuildTree(plain, devices);
     }
 
     /// <summary>Applies a function to each group, and to the patterns from which replicas are written.</summary>

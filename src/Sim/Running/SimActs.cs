@@ -26,16 +26,16 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     private ChangeClient Changes => field ??= new ChangeClient(world, _applied, script);
 
-    public void Kill(NodeId node, string why) => Machine(node).StopDaemon(why);
+    public void Kill(NodeId node, string reason) => Machine(node).StopDaemon(reason);
 
     public void Start(NodeId node) => Machine(node).StartDaemon();
 
     public void KillAgent(NodeId node) => Machine(node).Agents.KillOne();
 
-    public void CutPower(NodeId node, string why, bool keepsUnsynced)
+    public void CutPower(NodeId node, string reason, bool keepsUnsynced)
     {
         if (keepsUnsynced) Machine(node).Disk.Flush();
-        Machine(node).PowerOff(why);
+        Machine(node).PowerOff(reason);
     }
 
     public void GivePower(NodeId node, SpanDistribution? bootsIn)

@@ -23,12 +23,12 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     /// Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second
     /// carries it out.
     /// </summary>
-    public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
+    public void Recover(NodeId node, NodeSet lost, Action<string?> onDone) =>
         Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {
             if (plan is not { Refusal: "" })
             {
-                then(plan?.Refusal ?? NoAnswer);
+                onDone(plan?.Refusal ?? NoAnswer);
                 return;
             }
 
@@ -45,14 +45,14 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             _recovered += node;
             Ask<RecoveryPlan>(
                 node, new RecoverCluster(lost, file.Content, By: "", after),
-                done => then(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
+                done => onDone(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
         });
 
-    public void Backup(NodeId node, Action<string?> then) => Ask<StateTold>(
+    public void Backup(NodeId node, Action<string?> onDone) => Ask<StateTold>(
         node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
-        _ => Fetch(node, next: 0, parts: [], then));
+        _ => Fetch(node, next: 0, parts: [], onDone));
 
-    public void Restore(NodeId node, Action<string?> then)
+    public void Restore(NodeId node, Action<string?> onDone)
     {
         Invariant.That(_backup is not null);
         var (parts, file) = _backup.Value;
@@ -68,7 +68,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             applied.AddRevived(machine.Program.File, file.Cluster.Agreed.Number);
         }
 
-        then(why);
+        onDone(why);
     }
 
     private void Fetch(NodeId node, ulong next, List<BackupPart> parts, Action<string?> then) =>

@@ -443,7 +443,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private string? ValueOf(AgentAttribute attribute, int resource)
     {
         var cables = _world.Network.Cables;
-        return !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
+        return !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.GetActiveValue(
             ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
     }
 

@@ -18,7 +18,7 @@ namespace Ocf.Cli;
 internal sealed class AgedState
 {
     /// <summary>More than the number of results that the state keeps for commands with an idempotency key.</summary>
-    private const int Results = 11_000;
+    private const int IdempotentCommandCount = 11_000;
 
     /// <summary>How many chunks of the snapshot go into one part of the backup.</summary>
     private const int ChunksPerPart = 16;
@@ -26,7 +26,7 @@ internal sealed class AgedState
     private static readonly ulong Term = new ViewId(Epoch: 1, Founder: default).Packed;
 
     private readonly StateMachine _machine = new([EventService.Procedure]);
-    private readonly long _date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+    private readonly long _nowUnixSeconds = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
     private readonly ClusterConfiguration _cluster;
     private readonly StateEditor _editor;
 
@@ -40,7 +40,7 @@ internal sealed class AgedState
     /// <param name="file">Their cluster file. Each node reads a copy of it, which it may change.</param>
     public static void Restore(string file, IEnumerable<(string Name, string Config, string Data)> nodes)
     {
-        var (backup, cluster) = Of(file);
+        var (backup, cluster) = BuildBackup(file);
         var restoration = new Restoration(backup.Parts, backup.Date.ToUnixTimeSeconds());
         foreach (var (name, config, data) in nodes)
             Invariant.That(
@@ -48,7 +48,7 @@ internal sealed class AgedState
     }
 
     /// <summary>Builds the backup for a cluster file, and returns it with the parsed configuration.</summary>
-    public static (BackupFile Backup, ClusterConfiguration Cluster) Of(string file)
+    public static (BackupFile Backup, ClusterConfiguration Cluster) BuildBackup(string file)
     {
         var text = File.ReadAllBytes(file);
         var state = new AgedState(ConfigurationApplier.Read(text, file).Cluster);
@@ -56,7 +56,7 @@ internal sealed class AgedState
         state.FillTables();
         var (snapshot, chunks) = state._machine.Snapshot();
         var head = new BackupHead(
-            state._date, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
+            state._nowUnixSeconds, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
         BackupPart[] parts =
             [.. chunks.Chunk(ChunksPerPart).Select(batch => new BackupPart(head, batch, Entries: []))];
         return (new BackupFile(text, parts), state._cluster);
@@ -68,8 +68,8 @@ internal sealed class AgedState
         {
             for (var i = 0; i < Topics.MaxEvents; i++)
             {
-                var header = new EventHeader("aged", $"{i}", Priority: 0, _date);
-                Apply(header.Publishing(topic.Name, LineOf(topic.Name, i)));
+                var header = new EventHeader("aged", $"{i}", Priority: 0, _nowUnixSeconds);
+                Apply(header.Publishing(topic.Name, FormatEvent(topic.Name, i)));
             }
         }
     }
@@ -80,23 +80,25 @@ internal sealed class AgedState
     /// </summary>
     private void FillTables()
     {
-        var author = new StateAuthor("uid=0 pid=4711", _date);
+        var author = new StateAuthor("uid=0 pid=4711", _nowUnixSeconds);
         var sessions = _cluster.Properties.ClientSessions;
-        for (var i = 0; i < Results; i++) Apply(Change(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
+        for (var i = 0; i < IdempotentCommandCount; i++)
+            Apply(CreateSetCommand(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
         for (var i = 0UL; i <= (ulong)sessions; i++)
-            Apply(Change("aged") with { Session = new(i, _machine.At.Position, Sequence: 1), MaxSessions = sessions });
+            Apply(CreateSetCommand("aged") with { Session = new(i, _machine.At.Position, Sequence: 1),
+                MaxSessions = sessions });
 
-        Groups.StateCommand Change(string key) =>
+        Groups.StateCommand CreateSetCommand(string key) =>
             new(Conditions: [], [new(StateActionKind.Set, key, "aged")], Author: author);
     }
 
     /// <summary>Returns a made-up event line, in the format that a real cluster publishes on the topic.</summary>
-    private string LineOf(string topic, int number)
+    private string FormatEvent(string topic, int number)
     {
         var node = _cluster.Names.ElementAt(number % _cluster.Nodes.Count);
         var other = _cluster.Names.First();
         var resource = _cluster.Resources.Count == 0 ? "app" : _cluster.Resources[0].Id;
-        var date = (_date - Topics.MaxEvents + number).ToString(CultureInfo.InvariantCulture);
+        var date = (_nowUnixSeconds - Topics.MaxEvents + number).ToString(CultureInfo.InvariantCulture);
         return topic switch
         {
             Topics.Membership => $"view={number + 1}.0 members={string.Join(',', _cluster.Names)}",

@@ -17,27 +17,28 @@ internal static class AgingCommand
     private static readonly TimeSpan BetweenScrapes = TimeSpan.FromMilliseconds(1100);
 
     /// <summary>How long a short operation is repeated to get one measurement.</summary>
-    private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>The first rows of the report. Each has a label, and a function that makes one measurement.</summary>
-    private static readonly (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] Kinds =
+    private static readonly (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] Workloads =
     [
-        ("a write", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].State.SetAsync("key", "value", stop))),
-        ($"a write, of {Writers} clients", WriteTogetherAsync),
-        ("a lock", (cluster, stop) => RepeatAsync(async node =>
+        ("a write", (cluster, stop) =>
+            MeasureMeanAsync(node => cluster.Clients[node].State.SetAsync("key", "value", stop))),
+        ($"a write, of {Writers} clients", MeasureConcurrentWritesAsync),
+        ("a lock", (cluster, stop) => MeasureMeanAsync(async node =>
         {
             var heldLock = await cluster.Clients[node].Locks.AcquireAsync($"lock/{node}", cancellation: stop);
             await heldLock.DisposeAsync();
         })),
-        ("`ocf status`", (cluster, stop) => RepeatAsync(node => cluster.ShowStatusAsync(node, stop))),
-        ("its request alone", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].GetStatusAsync(stop))),
-        ("a scrape", ScrapeAsync),
+        ("`ocf status`", (cluster, stop) => MeasureMeanAsync(node => cluster.ShowStatusAsync(node, stop))),
+        ("its request alone", (cluster, stop) => MeasureMeanAsync(node => cluster.Clients[node].GetStatusAsync(stop))),
+        ("a scrape", MeasureScrapeAsync),
     ];
 
     public static Command Create(Terminal terminal)
     {
         var rounds = NumberOption.Create(
-            "--rounds", "N", "How often each kind of work is measured", defaultValue: 7, most: 100);
+            "--rounds", "N", "How often each kind of work is measured", defaultValue: 7, max: 100);
         var command = new Command("aging", "Measure a cluster whose histories are all full, beside a new one")
         {
             rounds,
@@ -50,7 +51,7 @@ internal static class AgingCommand
     /// Creates the hidden command <c>aged-backup</c>, for scripts that also measure other stacks and start their own
     /// nodes.
     /// </summary>
-    public static Command Backup()
+    public static Command CreateBackupCommand()
     {
         var file = new Argument<FileInfo>("FILE").AcceptExistingOnly();
         var backup = new Argument<string>("BACKUP");
@@ -60,19 +61,20 @@ internal static class AgingCommand
         };
         command.Hidden = true;
         command.SetAction(parsed =>
-            AgedState.Of(parsed.GetRequiredValue(file).FullName).Backup.Write(parsed.GetRequiredValue(backup)));
+            AgedState.BuildBackup(parsed.GetRequiredValue(file).FullName).Backup
+                .Write(parsed.GetRequiredValue(backup)));
         return command;
     }
 
     private static async Task CompareAsync(int rounds, TextWriter output, CancellationToken stop)
     {
-        using ServiceCluster young = new(isAged: false), aged = new(isAged: true);
-        await Task.WhenAll(young.StartAsync(stop), aged.StartAsync(stop));
-        await AgingWork.RunAsync(aged.Clients, stop);
+        using ServiceCluster newCluster = new(isAged: false), agedCluster = new(isAged: true);
+        await Task.WhenAll(newCluster.StartAsync(stop), agedCluster.StartAsync(stop));
+        await AgingWorkload.RunAsync(agedCluster.Clients, stop);
         await output.WriteLineAsync("| time for | new | aged | aged : new |\n|---|--:|--:|--:|");
-        foreach (var kind in Kinds) await RunAsync([kind]);
+        foreach (var workload in Workloads) await MeasureAndPrintAsync([workload]);
         // These three steps depend on each other, so each round runs them in this order.
-        await RunAsync(
+        await MeasureAndPrintAsync(
         [
             ("a failover", (cluster, token) => cluster.FailOverAsync(token)),
             ("a restart, until the node has read its store", (cluster, token) => cluster.RestartAsync(token)),
@@ -81,21 +83,22 @@ internal static class AgingCommand
 
         // Measures the steps in each round, and prints a table row with the medians of each step. It alternates between
         // the clusters, so that other load on the machine slows both equally.
-        async Task RunAsync((string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] steps)
+        async Task MeasureAndPrintAsync(
+            (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] steps)
         {
             var times = new List<(string Name, ServiceCluster Cluster, double Milliseconds)>();
             for (var round = 0; round < rounds; round++)
-                foreach (var cluster in new[] { young, aged })
+                foreach (var cluster in new[] { newCluster, agedCluster })
                     foreach (var (name, measure) in steps)
                         times.Add((name, cluster, (await measure(cluster, stop)).TotalMilliseconds));
-            var taken = times.ToLookup(each => (each.Name, each.Cluster), each => each.Milliseconds);
+            var timesByStep = times.ToLookup(each => (each.Name, each.Cluster), each => each.Milliseconds);
             foreach (var (name, _) in steps)
             {
-                var before = Median(taken[(name, young)]);
-                var after = Median(taken[(name, aged)]);
+                var newMedian = Median(timesByStep[(name, newCluster)]);
+                var agedMedian = Median(timesByStep[(name, agedCluster)]);
                 await output.WriteLineAsync(string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {name} | {before:F2} ms | {after:F2} ms | {after / before:F2} |"));
+                    $"| {name} | {newMedian:F2} ms | {agedMedian:F2} ms | {agedMedian / newMedian:F2} |"));
             }
         }
 
@@ -106,24 +109,24 @@ internal static class AgingCommand
     /// Repeats the work for one round and returns its mean duration. It rotates over the nodes, so that it does not
     /// matter which one is the coordinator.
     /// </summary>
-    private static async Task<TimeSpan> RepeatAsync(Func<int, Task> work)
+    private static async Task<TimeSpan> MeasureMeanAsync(Func<int, Task> work)
     {
         var clock = Stopwatch.StartNew();
         var count = 0;
-        for (; clock.Elapsed < Round; count++) await work(count % ServiceCluster.Members);
+        for (; clock.Elapsed < RoundDuration; count++) await work(count % ServiceCluster.NodeCount);
         return clock.Elapsed / count;
     }
 
     /// <summary>Runs concurrent writers, and returns the time per write at their combined throughput.</summary>
-    private static async Task<TimeSpan> WriteTogetherAsync(ServiceCluster cluster, CancellationToken stop)
+    private static async Task<TimeSpan> MeasureConcurrentWritesAsync(ServiceCluster cluster, CancellationToken stop)
     {
-        var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => RepeatAsync(_ =>
-            cluster.Clients[client % ServiceCluster.Members].State.SetAsync($"keys/{client}", "value", stop))));
+        var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => MeasureMeanAsync(_ =>
+            cluster.Clients[client % ServiceCluster.NodeCount].State.SetAsync($"keys/{client}", "value", stop))));
         var writesPerSecond = times.Sum(timePerWrite => 1 / timePerWrite.TotalSeconds);
         return TimeSpan.FromSeconds(1 / writesPerSecond);
     }
 
-    private static async Task<TimeSpan> ScrapeAsync(ServiceCluster cluster, CancellationToken stop)
+    private static async Task<TimeSpan> MeasureScrapeAsync(ServiceCluster cluster, CancellationToken stop)
     {
         await Task.Delay(BetweenScrapes, stop);
         var clock = Stopwatch.StartNew();

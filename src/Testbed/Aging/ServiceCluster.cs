@@ -11,12 +11,12 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class ServiceCluster : IDisposable
 {
-    public const int Members = 3;
+    public const int NodeCount = 3;
 
     private const int Port = 21406, HttpPort = 21407;
 
     // This resource agent runs no process. The service counts as running while a marker file exists beside the socket.
-    private const string Agent = """
+    private const string ResourceAgentScript = """
         #!/bin/sh
         case $1 in
             meta-data) echo '<resource-agent name="App"><parameters/><actions/></resource-agent>';;
@@ -27,7 +27,7 @@ internal sealed class ServiceCluster : IDisposable
         """;
 
     // This fence agent kills nothing, because the benchmark has already killed the node when it is fenced.
-    private const string Switch = """
+    private const string FenceAgentScript = """
         #!/bin/sh
         while IFS== read -r key value; do case $key in action) action=$value;; plug | port) off=$0.$value;; esac; done
         case $action in metadata) exit 1;; off) : > "$off";; status) [ ! -e "$off" ] || exit 2;; esac
@@ -42,34 +42,37 @@ internal sealed class ServiceCluster : IDisposable
     public ServiceCluster(bool isAged)
     {
         _network = isAged ? "127.63.3" : "127.63.2";
-        int[] members = [.. Enumerable.Range(0, Members)];
-        ClusterKey.Create(At("key"));
-        Install("agents/resource.d/bench/App", Agent);
-        Install("fence_bench", Switch);
-        var nodes = members.Select(i => $"n{i}: {{address: {_network}.{i + 1}, port: {Port}}}");
+        int[] nodeIndexes = [.. Enumerable.Range(0, NodeCount)];
+        ClusterKey.Create(GetPath("key"));
+        InstallScript("agents/resource.d/bench/App", ResourceAgentScript);
+        InstallScript("fence_bench", FenceAgentScript);
+        var nodes = nodeIndexes.Select(i => $"n{i}: {{address: {_network}.{i + 1}, port: {Port}}}");
         // The high score outweighs the placement penalty for a node that has been fenced repeatedly.
-        foreach (var i in members)
-            File.WriteAllText(At($"n{i}.yaml"), $$$"""
+        foreach (var i in nodeIndexes)
+            File.WriteAllText(GetPath($"n{i}.yaml"), $$$"""
                 name: aging
                 key-file: key
                 nodes: { {{{string.Join(", ", nodes)}}} }
                 fencing: [{id: pdu, agent: fence_bench, targets: all}]
                 resources: [{id: app, agent: "ocf:bench:App", prefer: {n2: 900000, n1: 1000}}]
                 """);
-        if (isAged) AgedState.Restore(At("n0.yaml"), members.Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
-        Clients = [.. members.Select(i => new Cluster(At($"s{i}")))];
+        if (isAged) AgedState.Restore(
+            GetPath("n0.yaml"), nodeIndexes.Select(i => ($"n{i}", GetPath($"n{i}.yaml"), GetPath($"d{i}"))));
+        Clients = [.. nodeIndexes.Select(i => new Cluster(GetPath($"s{i}")))];
         _nodes =
         [
-            .. members.Select(i => new ServerProcess(At($"{i}.log"),
+            .. nodeIndexes.Select(i => new ServerProcess(GetPath($"{i}.log"),
             [
-                "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config", At($"n{i}.yaml"),
-                "--node", $"n{i}", "--data", At($"d{i}"), "--socket", At($"s{i}"), "--agents", At("agents"),
+                "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config",
+                GetPath($"n{i}.yaml"),
+                "--node", $"n{i}", "--data", GetPath($"d{i}"), "--socket", GetPath($"s{i}"), "--agents",
+                GetPath("agents"),
                 "--fence-agents", _folder.FullName, "--no-realtime",
             ])),
         ];
         _monitor = new ServerProcess(
-            At("monitor.log"),
-            [InstalledPrograms.Node, "monitor", "--socket", At("s0"), "--listen", $"{_network}.1:{HttpPort}"]);
+            GetPath("monitor.log"),
+            [InstalledPrograms.Node, "monitor", "--socket", GetPath("s0"), "--listen", $"{_network}.1:{HttpPort}"]);
     }
 
     public IReadOnlyList<Cluster> Clients { get; }
@@ -78,18 +81,19 @@ internal sealed class ServiceCluster : IDisposable
     {
         // Start n0 first: the oldest node becomes coordinator, and it must not be the node that fails.
         _nodes[0].Start();
-        await AgingWork.WaitAsync(
+        await AgingWorkload.PollUntilAsync(
             "a node does not start", async () => (await Clients[0].GetMembershipAsync(stop)).Members.Count > 0, stop);
         foreach (var node in _nodes) node.Start();
-        await WhenServingAsync(stop);
+        await WaitUntilServingAsync(stop);
         _monitor.Start();
-        await AgingWork.WaitAsync("the monitor does not start", async () => await ScrapeAsync(stop) != "", stop);
+        await AgingWorkload.PollUntilAsync(
+            "the monitor does not start", async () => await ScrapeAsync(stop) != "", stop);
     }
 
     /// <summary>Runs the command <c>ocf status</c>.</summary>
     public async Task ShowStatusAsync(int node, CancellationToken stop)
     {
-        string[] command = [InstalledPrograms.Node, "status", "--socket", At($"s{node}")];
+        string[] command = [InstalledPrograms.Node, "status", "--socket", GetPath($"s{node}")];
         using var status = new ServerProcess("/dev/null", command);
         if (await status.RunAsync(stop) != 0) throw new CommandFailure(ExitCode.Unavailable, "'ocf status' has failed");
     }
@@ -103,8 +107,9 @@ internal sealed class ServiceCluster : IDisposable
     {
         _nodes[2].Kill();
         var clock = Stopwatch.StartNew();
-        File.Delete(At("s2.active"));
-        await AgingWork.WaitAsync("the service is not recovered", () => Task.FromResult(RunsOn(1)), stop);
+        File.Delete(GetPath("s2.active"));
+        await AgingWorkload.PollUntilAsync(
+            "the service is not recovered", () => Task.FromResult(IsServiceRunningOn(1)), stop);
         return clock.Elapsed;
     }
 
@@ -114,10 +119,10 @@ internal sealed class ServiceCluster : IDisposable
     {
         await Clients[0].Orders.SettleAsync(TimeSpan.FromMinutes(1), stop);
         // Without this marker file, the fence agent reports the node as powered on.
-        File.Delete(At("fence_bench.n2"));
+        File.Delete(GetPath("fence_bench.n2"));
         var clock = Stopwatch.StartNew();
         _nodes[2].Start();
-        await AgingWork.WaitAsync(
+        await AgingWorkload.PollUntilAsync(
             "the node does not start", async () => await Clients[2].GetMembershipAsync(stop) is not null, stop);
         return clock.Elapsed;
     }
@@ -126,10 +131,11 @@ internal sealed class ServiceCluster : IDisposable
     public async Task<TimeSpan> RejoinAsync(CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
-        await AgingWork.WaitAsync("the service does not return", () => Task.FromResult(RunsOn(2)), stop);
-        var took = clock.Elapsed;
-        await WhenServingAsync(stop);
-        return took;
+        await AgingWorkload.PollUntilAsync(
+            "the service does not return", () => Task.FromResult(IsServiceRunningOn(2)), stop);
+        var elapsed = clock.Elapsed;
+        await WaitUntilServingAsync(stop);
+        return elapsed;
     }
 
     public void Dispose()
@@ -140,21 +146,22 @@ internal sealed class ServiceCluster : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    private async Task WhenServingAsync(CancellationToken stop)
+    private async Task WaitUntilServingAsync(CancellationToken stop)
     {
-        await AgingWork.WaitAsync("the service does not start", () => Task.FromResult(RunsOn(2)), stop);
-        await AgingWork.WhenFormedAsync(Clients, stop);
+        await AgingWorkload.PollUntilAsync(
+            "the service does not start", () => Task.FromResult(IsServiceRunningOn(2)), stop);
+        await AgingWorkload.WaitUntilFormedAsync(Clients, stop);
     }
 
-    private bool RunsOn(int node) => File.Exists(At($"s{node}.active"));
+    private bool IsServiceRunningOn(int node) => File.Exists(GetPath($"s{node}.active"));
 
-    private string At(string file) => Path.Combine(_folder.FullName, file);
+    private string GetPath(string file) => Path.Combine(_folder.FullName, file);
 
-    private void Install(string file, string script)
+    private void InstallScript(string file, string script)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
-        Directory.CreateDirectory(Path.GetDirectoryName(At(file)) ?? _folder.FullName);
-        File.WriteAllText(At(file), script + "\n");
-        File.SetUnixFileMode(At(file), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(Path.GetDirectoryName(GetPath(file)) ?? _folder.FullName);
+        File.WriteAllText(GetPath(file), script + "\n");
+        File.SetUnixFileMode(GetPath(file), UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
 }

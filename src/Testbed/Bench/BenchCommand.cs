@@ -39,7 +39,7 @@ internal static class BenchCommand
         var rows = new List<BenchRow>();
         using (var progress = new ProgressLine(terminal, BenchRuns.Count))
         {
-            foreach (var row in BenchRuns.All(scale))
+            foreach (var row in BenchRuns.RunAll(scale))
             {
                 rows.Add(row);
                 progress.Advance(row.Name);

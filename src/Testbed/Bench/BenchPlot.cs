@@ -26,13 +26,13 @@ internal static class BenchPlot
         var plots = new Multiplot();
         plots.AddPlots(3);
         plots.Layout = new ScottPlot.MultiplotLayouts.Grid(1, 3);
-        Draw(plots.GetPlot(0), "events a second", rows, row => row.EventsPerSecond, "N0");
-        Draw(plots.GetPlot(1), "virtual seconds a second", rows, row => row.VirtualSecondsPerSecond, "N0");
-        Draw(plots.GetPlot(2), "bytes allocated an event", rows, row => row.BytesPerEvent, "F1");
+        DrawBarChart(plots.GetPlot(0), "events a second", rows, row => row.EventsPerSecond, "N0");
+        DrawBarChart(plots.GetPlot(1), "virtual seconds a second", rows, row => row.VirtualSecondsPerSecond, "N0");
+        DrawBarChart(plots.GetPlot(2), "bytes allocated an event", rows, row => row.BytesPerEvent, "F1");
         plots.SavePng(path, Width, Height);
     }
 
-    private static void Draw(
+    private static void DrawBarChart(
         Plot plot, string title, IReadOnlyList<BenchRow> rows, Func<BenchRow, double> value, string format)
     {
         var bars = plot.Add.Bars([.. rows.Select(value)]);

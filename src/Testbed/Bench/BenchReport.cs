@@ -17,15 +17,15 @@ internal static class BenchReport
             "nodes  workload      events/s  virtual s/s  bytes/event      events  virtual time  wall time  runs/s");
         foreach (var row in rows)
             writer.WriteLine(
-                $"{row.Nodes,5}  {row.Workload,-9}  {Words.Number(row.EventsPerSecond),11}  " +
-                $"{Words.Number(row.VirtualSecondsPerSecond),11}  {Bytes(row),11}  {Words.Number(row.Events),10}  " +
-                $"{Words.Span(row.VirtualTime),12}  {Words.Span(row.WallTime),9}{RunsOf(row)}");
+                $"{row.Nodes,5}  {row.Workload,-9}  {HumanFormat.Number(row.EventsPerSecond),11}  " +
+                $"{HumanFormat.Number(row.VirtualSecondsPerSecond),11}  {FormatBytesPerEvent(row),11}  {HumanFormat.Number(row.Events),10}  " +
+                $"{HumanFormat.Duration(row.VirtualTime),12}  {HumanFormat.Duration(row.WallTime),9}{FormatRunsPerSecond(row)}");
     }
 
     public static void WriteCsv(IEnumerable<BenchRow> rows, TextWriter writer) =>
-        CsvTable.Write(Header, rows.Select(CellsOf), writer);
+        CsvTable.Write(Header, rows.Select(FormatCsvRow), writer);
 
-    private static string[] CellsOf(BenchRow row) =>
+    private static string[] FormatCsvRow(BenchRow row) =>
     [
         Cell(row.Nodes),
         row.Workload,
@@ -34,12 +34,13 @@ internal static class BenchReport
         Cell(row.WallTime.TotalSeconds, "F3"),
         Cell(row.EventsPerSecond),
         Cell(row.VirtualSecondsPerSecond),
-        Bytes(row),
+        FormatBytesPerEvent(row),
         Cell(row.Runs),
         Cell(row.RunsPerSecond, "F1"),
     ];
 
-    private static string RunsOf(BenchRow row) => row.Runs == 0 ? "" : $"{Words.Number((long)row.RunsPerSecond),8}";
+    private static string FormatRunsPerSecond(BenchRow row) =>
+        row.Runs == 0 ? "" : $"{HumanFormat.Number((long)row.RunsPerSecond),8}";
 
-    private static string Bytes(BenchRow row) => Cell(row.BytesPerEvent, "F1");
+    private static string FormatBytesPerEvent(BenchRow row) => Cell(row.BytesPerEvent, "F1");
 }

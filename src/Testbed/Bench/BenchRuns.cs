@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class BenchRuns
 {
-    private static readonly (int Nodes, TimeSpan VirtualTime)[] Idle =
+    private static readonly (int Nodes, TimeSpan VirtualTime)[] IdleWorkloads =
     [
         (3, TimeSpan.FromHours(12)),
         (5, TimeSpan.FromHours(4)),
@@ -27,17 +27,18 @@ internal static class BenchRuns
     private const int Resources = 1000;
 
     /// <summary>
-    /// The number of rows that <see cref="All"/> yields. The 4 counts "faults", "resources", "history" and "violated".
+    /// The number of rows that <see cref="RunAll"/> yields. The 4 counts "faults", "resources", "history" and
+    /// "violated".
     /// </summary>
-    public static int Count => Idle.Length + 4 + SearchBench.Count;
+    public static int Count => IdleWorkloads.Length + 4 + SearchBench.Count;
 
     /// <summary>Runs the workloads one by one, and yields the result of each as it ends.</summary>
     /// <param name="scale">Scales the length of each workload: 0.01 for a test, and 1 for a measurement.</param>
-    public static IEnumerable<BenchRow> All(double scale)
+    public static IEnumerable<BenchRow> RunAll(double scale)
     {
         // Warm up without measuring, because the first rounds are slow while the JIT compiles the code.
         for (var round = 0; round < WarmUps; round++) IdleBench.Run(nodes: 5, TimeSpan.FromHours(2) * scale);
-        foreach (var (nodes, virtualTime) in Idle)
+        foreach (var (nodes, virtualTime) in IdleWorkloads)
         {
             var result = IdleBench.Run(nodes, virtualTime * scale);
             yield return new BenchRow(
@@ -46,8 +47,8 @@ internal static class BenchRuns
 
         yield return Measure("faults", EmbeddedScenario.Read("Bench.faults.yaml"), FaultsWallTime * scale);
         var resourceCount = (int)(Resources * Math.Min(scale, 1));
-        yield return Measure("resources", WithResources(resourceCount), FaultsWallTime * scale);
-        foreach (var row in SearchBench.All(scale)) yield return row;
+        yield return Measure("resources", CreateResourcesScenario(resourceCount), FaultsWallTime * scale);
+        foreach (var row in SearchBench.RunAll(scale)) yield return row;
         var operations = (int)(Operations * scale);
         yield return HistoryBench.Run("history", operations, isViolated: false);
         yield return HistoryBench.Run("violated", operations, isViolated: true);
@@ -57,17 +58,18 @@ internal static class BenchRuns
     /// Reads the "resources" scenario. Its template line, which contains <c>-each</c>, is repeated with the numbers
     /// from 1 to <paramref name="count"/>.
     /// </summary>
-    private static Scenario WithResources(int count)
+    private static Scenario CreateResourcesScenario(int count)
     {
-        var lines = EmbeddedScenario.Text("Bench.resources.yaml").Split('\n').SelectMany(line => line.Contains("-each")
-            ? Enumerable.Range(1, count).Select(number => line.Replace("-each", $"{number}"))
-            : [line]);
+        var lines =
+            EmbeddedScenario.ReadText("Bench.resources.yaml").Split('\n').SelectMany(line => line.Contains("-each")
+                ? Enumerable.Range(1, count).Select(number => line.Replace("-each", $"{number}"))
+                : [line]);
         var text = string.Join('\n', lines);
         return EmbeddedScenario.Parse(text, "resources");
     }
 
     /// <summary>Runs the scenario with one seed after another, until the seeds or the wall time are used up.</summary>
-    private static BenchRow Measure(string workload, Scenario scenario, TimeSpan enough)
+    private static BenchRow Measure(string workload, Scenario scenario, TimeSpan wallTimeBudget)
     {
         ScenarioRunner.Run(scenario, seed: 0); // Warm up the JIT before measuring.
         var virtualTime = TimeSpan.Zero;
@@ -79,11 +81,11 @@ internal static class BenchRuns
             var run = ScenarioRunner.Run(scenario, seed);
             virtualTime += run.VirtualTime;
             events += run.Events;
-            if (clock.Elapsed >= enough) break;
+            if (clock.Elapsed >= wallTimeBudget) break;
         }
 
-        var wall = clock.Elapsed;
+        var wallTime = clock.Elapsed;
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
-        return new BenchRow(workload, scenario.Cluster.Nodes.Count, virtualTime, wall, events, bytes);
+        return new BenchRow(workload, scenario.Cluster.Nodes.Count, virtualTime, wallTime, events, bytes);
     }
 }

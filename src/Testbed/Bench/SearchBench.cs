@@ -17,18 +17,18 @@ internal static class SearchBench
 
     private static readonly TimeSpan ExploreWallTime = TimeSpan.FromSeconds(5);
 
-    public static IEnumerable<BenchRow> All(double scale)
+    public static IEnumerable<BenchRow> RunAll(double scale)
     {
-        yield return Explore(ExploreWallTime * scale);
-        Native((int)(Schedules * scale)); // Warm up the JIT before measuring.
-        yield return Native((int)(Schedules * scale));
-        yield return Coyote((uint)(CoyoteSchedules * scale));
+        yield return MeasureWholeRuns(ExploreWallTime * scale);
+        MeasureSeededSchedules((int)(Schedules * scale)); // Warm up the JIT before measuring.
+        yield return MeasureSeededSchedules((int)(Schedules * scale));
+        yield return MeasureCoyoteSchedules((uint)(CoyoteSchedules * scale));
     }
 
     /// <summary>
     /// Measures swarm runs of one virtual minute, with every checker enabled and one thread per processor.
     /// </summary>
-    private static BenchRow Explore(TimeSpan enough)
+    private static BenchRow MeasureWholeRuns(TimeSpan wallTimeBudget)
     {
         var scenario = EmbeddedScenario.Read("Bench.swarm.yaml");
         var runs = 0L;
@@ -36,12 +36,13 @@ internal static class SearchBench
         var virtualTime = TimeSpan.Zero;
         var clock = Stopwatch.StartNew();
         OrderedWork<ulong, RunResult>.Run(
-            Seeds().TakeWhile(_ => clock.Elapsed < enough), seed => ScenarioRunner.Run(scenario, seed), Take,
+            EnumerateSeeds().TakeWhile(_ => clock.Elapsed < wallTimeBudget), seed => ScenarioRunner.Run(scenario, seed),
+            AddToTotals,
             Environment.ProcessorCount);
         return new BenchRow(
             "explore", scenario.Cluster.Nodes.Count, virtualTime, clock.Elapsed, events, AllocatedBytes: 0, runs);
 
-        void Take(RunResult run)
+        void AddToTotals(RunResult run)
         {
             runs++;
             events += run.Events;
@@ -50,17 +51,17 @@ internal static class SearchBench
     }
 
     /// <summary>Measures schedules whose choices come from the simulator's own seeded generator.</summary>
-    private static BenchRow Native(int schedules)
+    private static BenchRow MeasureSeededSchedules(int schedules)
     {
         var bytes = GC.GetAllocatedBytesForCurrentThread();
         var clock = Stopwatch.StartNew();
-        var events = Seeds().Take(schedules).Sum(seed => ScheduleBench.Run(seed, choose: null));
+        var events = EnumerateSeeds().Take(schedules).Sum(seed => ScheduleBench.Run(seed, choose: null));
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
         return new BenchRow("schedules", Nodes: 3, TimeSpan.Zero, clock.Elapsed, events, bytes, schedules);
     }
 
     /// <summary>Measures schedules whose choices come from Microsoft's Coyote, a concurrency testing tool.</summary>
-    private static BenchRow Coyote(uint schedules)
+    private static BenchRow MeasureCoyoteSchedules(uint schedules)
     {
         var seed = 0UL;
         var events = 0L;
@@ -69,7 +70,7 @@ internal static class SearchBench
         return new BenchRow("coyote", Nodes: 3, TimeSpan.Zero, clock.Elapsed, events, AllocatedBytes: 0, schedules);
     }
 
-    private static IEnumerable<ulong> Seeds()
+    private static IEnumerable<ulong> EnumerateSeeds()
     {
         for (var seed = 1UL; ; seed++) yield return seed;
     }

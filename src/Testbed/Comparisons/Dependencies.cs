@@ -16,7 +16,7 @@ internal sealed class Dependencies
     private readonly Dictionary<string, Resource> _resources;
     private readonly HashSet<(string Action, string First, string ThenAction, string Then)> _orders = [];
     // The pairs of resources that must not share a node, each in both directions.
-    private readonly HashSet<(string, string)> _rivals = [];
+    private readonly HashSet<(string, string)> _antiColocations = [];
 
     public Dependencies(string clusterFile)
     {
@@ -31,17 +31,17 @@ internal sealed class Dependencies
     public ClusterConfiguration Cluster { get; }
 
     /// <summary>The pairs of resources whose second is ordered after a start or promotion of the first.</summary>
-    private IEnumerable<(string, string)> Sequences =>
-        _orders.Where(each => !IsDown(each.Action)).Select(each => (each.First, each.Then));
+    private IEnumerable<(string, string)> StartOrderEdges =>
+        _orders.Where(each => !IsStopOrDemote(each.Action)).Select(each => (each.First, each.Then));
 
     public Resource? this[string id] => _resources.GetValueOrDefault(id);
 
-    public static bool IsDown(string action) => action is "stop" or "demote";
+    public static bool IsStopOrDemote(string action) => action is "stop" or "demote";
 
     /// <summary>Returns whether <paramref name="then"/> may have to wait for <paramref name="first"/>.</summary>
-    public bool Relates(RecordedCall first, RecordedCall then)
+    public bool AreOrdered(RecordedCall first, RecordedCall then)
     {
-        var isHandover = IsDown(first.Action) && then.Action is "start" or "promote" or "migrate_from";
+        var isHandover = IsStopOrDemote(first.Action) && then.Action is "start" or "promote" or "migrate_from";
         if (first.Resource == then.Resource)
         {
             if (first.Node == then.Node) return false;
@@ -51,27 +51,27 @@ internal sealed class Dependencies
 
         var thenAction = then.Action == "migrate_from" ? "start" : then.Action;
         return _orders.Contains((first.Action, first.Resource, thenAction, then.Resource))
-            || (isHandover && first.Node == then.Node && AreRivals(first.Resource, then.Resource));
+            || (isHandover && first.Node == then.Node && CompeteForNode(first.Resource, then.Resource));
     }
 
     /// <summary>
     /// Returns whether <c>resource</c> is <c>other</c>, or starts after it through a chain of order constraints.
     /// </summary>
-    public bool Follows(string resource, string other) => Reaches(other, resource, Sequences);
+    public bool IsOrderedAfter(string resource, string other) => HasPath(other, resource, StartOrderEdges);
 
     /// <summary>Like <c>Follows</c>, but the chain may also contain colocation constraints.</summary>
-    public bool Depends(string resource, string other) => Reaches(other, resource, Sequences.Concat(
+    public bool DependsOn(string resource, string other) => HasPath(other, resource, StartOrderEdges.Concat(
         from each in Cluster.Colocations
-        from primary in MembersOf(each.Primary)
-        from dependent in MembersOf(each.Dependent)
+        from primary in GetPrimitives(each.Primary)
+        from dependent in GetPrimitives(each.Dependent)
         select (primary, dependent)));
 
     /// <summary>Returns the members that come after the resource in its group.</summary>
-    public IEnumerable<string> MembersBehind(string resource) =>
-        Cluster.Groups.SelectMany(group => MembersOf(group.Id).SkipWhile(each => each != resource).Skip(1));
+    public IEnumerable<string> GetLaterGroupMembers(string resource) =>
+        Cluster.Groups.SelectMany(group => GetPrimitives(group.Id).SkipWhile(each => each != resource).Skip(1));
 
     /// <summary>Searches the directed graph breadth first for a path from one resource to another.</summary>
-    private static bool Reaches(string from, string to, IEnumerable<(string From, string To)> edges)
+    private static bool HasPath(string from, string to, IEnumerable<(string From, string To)> edges)
     {
         List<string> reached = [from];
         var next = edges.ToLookup(each => each.From, each => each.To);
@@ -79,24 +79,24 @@ internal sealed class Dependencies
         return reached.Contains(to);
     }
 
-    private static string Opposite(string action) =>
+    private static string GetOppositeAction(string action) =>
         action switch { "start" => "stop", "stop" => "start", "promote" => "demote", _ => "promote" };
 
     /// <summary>Returns whether two resources compete for a node, by an anti-colocation or for its capacity.</summary>
-    private bool AreRivals(string one, string other) => _rivals.Contains((one, other))
+    private bool CompeteForNode(string one, string other) => _antiColocations.Contains((one, other))
         || (this[one] is { Utilization.Count: > 0 } && this[other] is { Utilization.Count: > 0 });
 
     /// <summary>Orders each member of a group before all later members.</summary>
     private void AddGroupOrders()
     {
-        foreach (var members in Cluster.Groups.Select(group => MembersOf(group.Id)))
+        foreach (var members in Cluster.Groups.Select(group => GetPrimitives(group.Id)))
         {
             for (var i = 0; i < members.Length; i++)
             {
                 foreach (var later in members.Skip(i + 1))
                 {
-                    Add("start", members[i], "start", later, isSymmetrical: true);
-                    Add("promote", members[i], "promote", later, isSymmetrical: true);
+                    AddOrder("start", members[i], "start", later, isSymmetrical: true);
+                    AddOrder("promote", members[i], "promote", later, isSymmetrical: true);
                 }
             }
         }
@@ -105,27 +105,27 @@ internal sealed class Dependencies
     private void AddOrderConstraints()
     {
         foreach (var order in Cluster.Orders)
-            foreach (var first in order.Firsts.SelectMany(MembersOf))
-                foreach (var then in MembersOf(order.Then))
-                    Add(order.FirstAction, first, order.ThenAction, then, order.Symmetrical);
+            foreach (var first in order.Firsts.SelectMany(GetPrimitives))
+                foreach (var then in GetPrimitives(order.Then))
+                    AddOrder(order.FirstAction, first, order.ThenAction, then, order.Symmetrical);
     }
 
     private void AddAntiColocations()
     {
         foreach (var colocation in Cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
-            foreach (var dependent in MembersOf(colocation.Dependent))
-                foreach (var primary in MembersOf(colocation.Primary))
-                    _rivals.UnionWith([(dependent, primary), (primary, dependent)]);
+            foreach (var dependent in GetPrimitives(colocation.Dependent))
+                foreach (var primary in GetPrimitives(colocation.Primary))
+                    _antiColocations.UnionWith([(dependent, primary), (primary, dependent)]);
     }
 
-    private void Add(string action, string first, string thenAction, string then, bool isSymmetrical)
+    private void AddOrder(string action, string first, string thenAction, string then, bool isSymmetrical)
     {
         _orders.Add((action, first, thenAction, then));
-        if (isSymmetrical) _orders.Add((Opposite(thenAction), then, Opposite(action), first));
+        if (isSymmetrical) _orders.Add((GetOppositeAction(thenAction), then, GetOppositeAction(action), first));
     }
 
     /// <summary>Returns the primitive resources that the id of a primitive, a group or a clone stands for.</summary>
-    private string[] MembersOf(string id) =>
+    private string[] GetPrimitives(string id) =>
     [
         .. from each in Cluster.Groups
            from member in each.Members

@@ -8,14 +8,14 @@ namespace Ocf.Cli;
 internal static class GeneratedEvents
 {
     /// <summary>The step that lets the cluster settle, which ends a phase of the comparison.</summary>
-    private const string Rest = "wait: {until: stable, for: 3s}";
+    private const string WaitUntilStable = "wait: {until: stable, for: 3s}";
 
     /// <summary>Returns the YAML text of the scenario for a seed.</summary>
-    public static string Write(ulong seed)
+    public static string GenerateScenario(ulong seed)
     {
         var random = new RandomSource(new SeededChoices(seed), "comparison", owner: "");
         var resources = new GeneratedResources(random);
-        var (summary, steps) = Draw(random, random.OneOf<GeneratedResources.Item>([.. resources.Items]));
+        var (summary, steps) = ChooseEvent(random, random.OneOf<GeneratedResources.Item>([.. resources.Items]));
         var lines = steps.Select((step, i) => $"{{{(i == 0 ? "when: stable" : "after: 0s")}, {step}}}");
         // The stickiness is never 0, because Ocf treats 0 as 1 and would break ties differently.
         return $$"""
@@ -48,39 +48,41 @@ internal static class GeneratedEvents
     }
 
     /// <summary>Chooses a random event for the item. Returns its description, and its scenario steps as YAML.</summary>
-    private static (string Summary, string[] Steps) Draw(RandomSource random, GeneratedResources.Item item)
+    private static (string Summary, string[] Steps) ChooseEvent(RandomSource random, GeneratedResources.Item item)
     {
         var id = random.OneOf<string>(item.Members);
         var node = random.OneOf("n1", "n1", "n2", "n3");
         var others = string.Join(", ", ((string[])["n1", "n2", "n3"]).Where(each => each != node));
-        var hasRoles = item.Shape == GeneratedResources.Shape.Promotable;
+        var isPromotable = item.Shape == GeneratedResources.Shape.Promotable;
         var ordinaryHost = item.IsClone ? node : $"owner({id})";
-        var host = hasRoles ? $"primary({id})" : ordinaryHost;
-        var how = random.OneOf("hang", "fail");
+        var host = isPromotable ? $"primary({id})" : ordinaryHost;
+        var failureMode = random.OneOf("hang", "fail");
         var cleanup = $"config: {{cleanup: {id}}}";
-        var die = $"fail-resource: {{id: {id}, node: {host}, how: die}}";
-        var (up, down) = hasRoles && random.CoinFlip() ? ("promote", "demote") : ("start", "stop");
+        var killResource = $"fail-resource: {{id: {id}, node: {host}, how: die}}";
+        var (upAction, downAction) = isPromotable && random.CoinFlip() ? ("promote", "demote") : ("start", "stop");
         return random.Below(14) switch
         {
-            0 => ("A node goes into standby and back.", [$"standby: {host}", Rest, "unstandby: all"]),
-            1 => ("A node loses its power and returns.", [$"power-off: {host}", Rest, "power-on: all"]),
+            0 => ("A node goes into standby and back.", [$"standby: {host}", WaitUntilStable, "unstandby: all"]),
+            1 => ("A node loses its power and returns.", [$"power-off: {host}", WaitUntilStable, "power-on: all"]),
             2 or 3 => ("A node is isolated, and returns after its fencing.",
-                [$"partition: [[{node}], [{others}]]", Rest, "heal: all", "power-on: all"]),
+                [$"partition: [[{node}], [{others}]]", WaitUntilStable, "heal: all", "power-on: all"]),
             4 => ("All nodes are isolated.", ["partition: [[n1], [n2], [n3]]"]),
-            5 => ("A node leaves and returns.", [$"leave: {node}", Rest, $"restart: {node}"]),
-            6 => ("The cluster processes of a node die.", [$"kill: {host}", Rest, "power-on: all"]),
-            7 => ("A resource dies.", [die, Rest, cleanup]),
-            8 => ($"A monitor {how}s.", [Fault("monitor"), Rest, cleanup]),
-            9 => ($"The action {up} {how}s.", [Fault(up), die, Rest, cleanup]),
-            10 => ($"The action {down} {how}s.", [Fault(down), $"ban: {{resource: {item.Id}, node: {host}}}"]),
+            5 => ("A node leaves and returns.", [$"leave: {node}", WaitUntilStable, $"restart: {node}"]),
+            6 => ("The cluster processes of a node die.", [$"kill: {host}", WaitUntilStable, "power-on: all"]),
+            7 => ("A resource dies.", [killResource, WaitUntilStable, cleanup]),
+            8 => ($"A monitor {failureMode}s.", [FailActionOnce("monitor"), WaitUntilStable, cleanup]),
+            9 => ($"The action {upAction} {failureMode}s.",
+                [FailActionOnce(upAction), killResource, WaitUntilStable, cleanup]),
+            10 => ($"The action {downAction} {failureMode}s.",
+                [FailActionOnce(downAction), $"ban: {{resource: {item.Id}, node: {host}}}"]),
             11 => ("A resource is disabled and enabled.",
-                [$"config: {{disable: {item.Id}}}", Rest, $"config: {{enable: {item.Id}}}"]),
+                [$"config: {{disable: {item.Id}}}", WaitUntilStable, $"config: {{enable: {item.Id}}}"]),
             12 => ("A resource is banned from its node for a while.",
-                [$"ban: {{resource: {item.Id}, node: {host}}}", Rest, $"unmove: {item.Id}"]),
+                [$"ban: {{resource: {item.Id}, node: {host}}}", WaitUntilStable, $"unmove: {item.Id}"]),
             _ => ("A parameter changes.", [$"edit: resource update {id} {random.OneOf("port", "reloadable")}=1"]),
         };
 
-        string Fault(string action) =>
-            $"fail-resource: {{id: {id}, node: {host}, action: {action}, how: {how}, count: 1}}";
+        string FailActionOnce(string action) =>
+            $"fail-resource: {{id: {id}, node: {host}, action: {action}, how: {failureMode}, count: 1}}";
     }
 }

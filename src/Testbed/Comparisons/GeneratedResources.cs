@@ -12,7 +12,7 @@ internal sealed class GeneratedResources
 
     private readonly RandomSource _random;
     // The lower of the next item's two location scores. The higher one is twice as much.
-    private int _score = 1;
+    private int _nextScore = 1;
 
     public GeneratedResources(RandomSource random)
     {
@@ -25,8 +25,8 @@ internal sealed class GeneratedResources
                 : random.OneOf(Shape.Primitive, Shape.Primitive, Shape.Group, Shape.Clone, Shape.Migrating);
             var id = $"{(char)('a' + i)}";
             var item = new Item(id, shape, shape == Shape.Group ? [$"{id}1", $"{id}2"] : [id]);
-            Define(item);
-            if (i > 0) Relate(item, random.OneOf<Item>([.. Items]));
+            AddResource(item);
+            if (i > 0) AddConstraints(item, random.OneOf<Item>([.. Items]));
             Items.Add(item);
         }
     }
@@ -48,18 +48,18 @@ internal sealed class GeneratedResources
     public List<string> Constraints { get; } = [];
 
     /// <summary>Adds the item to <see cref="Resources"/>, with random clone options or two preferred nodes.</summary>
-    private void Define(Item item)
+    private void AddResource(Item item)
     {
-        var first = _random.Below(3);
-        var second = (first + _random.Between(1, 2)) % 3;
-        var place = item.IsClone
+        var firstNode = _random.Below(3);
+        var secondNode = (firstNode + _random.Between(1, 2)) % 3;
+        var placement = item.IsClone
             ? ChooseCloneOptions(item.Shape)
-            : $"prefer: {{n{first + 1}: {2 * _score}, n{second + 1}: {_score}}}";
-        _score *= 4;
-        var members = item.Members.Select(id => Primitive(id, item.Shape)).ToList();
+            : $"prefer: {{n{firstNode + 1}: {2 * _nextScore}, n{secondNode + 1}: {_nextScore}}}";
+        _nextScore *= 4;
+        var members = item.Members.Select(id => GeneratePrimitive(id, item.Shape)).ToList();
         Resources.Add(item.Shape == Shape.Group
-            ? $"{{id: {item.Id}, {place}, group: [{{{string.Join("}, {", members)}}}]}}"
-            : $"{{{members[0]}, {place}}}");
+            ? $"{{id: {item.Id}, {placement}, group: [{{{string.Join("}, {", members)}}}]}}"
+            : $"{{{members[0]}, {placement}}}");
     }
 
     private string ChooseCloneOptions(Shape shape)
@@ -71,7 +71,7 @@ internal sealed class GeneratedResources
     }
 
     /// <summary>Returns the YAML fields of a primitive resource, without the enclosing braces.</summary>
-    private string Primitive(string id, Shape shape)
+    private string GeneratePrimitive(string id, Shape shape)
     {
         var agent = shape == Shape.Promotable
             ? "agent: \"ocf:heartbeat:Stateful\", monitor: 1s"
@@ -83,7 +83,7 @@ internal sealed class GeneratedResources
     }
 
     /// <summary>Adds an order constraint, a colocation, or both, between the item and an earlier one.</summary>
-    private void Relate(Item item, Item earlier)
+    private void AddConstraints(Item item, Item earlier)
     {
         var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;
         var order = $"order: {(followsRole ? "promote" : "start")} {earlier.Id} then start {item.Id}";

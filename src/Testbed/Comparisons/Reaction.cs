@@ -8,33 +8,35 @@ namespace Ocf.Cli;
 internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
 {
     /// <summary>The active instances at the start of this part.</summary>
-    public IReadOnlyList<RecordedInstance> Before => from?.Placement ?? [];
+    public IReadOnlyList<RecordedInstance> PlacementBefore => from?.Placement ?? [];
 
     /// <summary>The active instances at the end of this part.</summary>
-    public IReadOnlyList<RecordedInstance> After => to.Placement;
+    public IReadOnlyList<RecordedInstance> PlacementAfter => to.Placement;
 
     public IReadOnlyList<RecordedView> Views => to.Views;
 
-    public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => Has(call.Begin))];
+    public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => IsInPhase(call.Begin))];
 
     /// <summary>The calls that change a resource.</summary>
     public IReadOnlyList<RecordedCall> Actions =>
         field ??= [.. Calls.Where(call => call.Action is not ("monitor" or "probe" or "notify"))];
 
-    public IEnumerable<RecordedEvent> Fencings => recording.Fencings.Where(each => Has(each.At));
+    public IEnumerable<RecordedEvent> Fencings => recording.Fencings.Where(each => IsInPhase(each.At));
 
-    public IEnumerable<string> Refusals => recording.Refusals.Where(each => Has(each.At)).Select(each => each.Subject);
+    public IEnumerable<string> Refusals =>
+        recording.Refusals.Where(each => IsInPhase(each.At)).Select(each => each.Subject);
 
-    public IEnumerable<RecordedOutage> Outages => recording.Outages.Where(each => Has(each.Begin) && Has(each.End));
+    public IEnumerable<RecordedOutage> Outages =>
+        recording.Outages.Where(each => IsInPhase(each.Begin) && IsInPhase(each.End));
 
     /// <summary>
     /// Formats a call as its action, followed by the exit code unless that is 0, such as <c>start(1)</c>.
     /// </summary>
-    public static string TextOf(RecordedCall call) =>
+    public static string FormatCall(RecordedCall call) =>
         call.Action + call.ExitCode switch { 0 => "", null => "(killed)", var code => $"({code})" };
 
     /// <summary>Returns a meta attribute from the call's environment, or an empty string if it is not set.</summary>
-    public static string Meta(RecordedCall call, string name) =>
+    public static string GetMetaAttribute(RecordedCall call, string name) =>
         call.Environment.GetValueOrDefault($"OCF_RESKEY_CRM_meta_{name}", "").Trim();
 
     public IEnumerable<RecordedCall> CallsOf(string resource, string node, string action) =>
@@ -43,14 +45,14 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public IEnumerable<RecordedCall> ActionsOf(string resource, string node) =>
         Actions.Where(call => (call.Resource, call.Node) == (resource, node));
 
-    public bool Fences(string node) => Fencings.Any(each => each.Subject == node);
+    public bool HasFenced(string node) => Fencings.Any(each => each.Subject == node);
 
-    public bool Restarts(string resource, string node) =>
-        ActionsOf(resource, node).Select(TextOf).SequenceEqual(["stop", "start"]);
+    public bool HasRestarted(string resource, string node) =>
+        ActionsOf(resource, node).Select(FormatCall).SequenceEqual(["stop", "start"]);
 
-    public bool Touches(string resource) => Actions.Any(call => call.Resource == resource);
+    public bool HasActionsFor(string resource) => Actions.Any(call => call.Resource == resource);
 
-    public int CopiesOf(string resource) => After.Count(each => each.Resource == resource);
+    public int CountActiveInstances(string resource) => PlacementAfter.Count(each => each.Resource == resource);
 
     /// <summary>Returns whether a call for the instance failed, or a monitor found it in an unexpected role.</summary>
     public bool HasFailed(string resource, string node) =>
@@ -61,7 +63,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
         recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
 
     /// <summary>Returns the seconds from the last agent call for an instance to the end of the phase.</summary>
-    public double SilenceOf(RecordedInstance instance) =>
+    public double GetSecondsSinceLastCall(RecordedInstance instance) =>
         to.At - (LastCallOf(instance) is { } call ? Math.Max(call.Begin, call.End) : 0);
 
     /// <summary>Returns the last agent call for an instance, which may be from an earlier phase.</summary>
@@ -70,13 +72,14 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     /// <summary>
     /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
-    /// placement in <see cref="Before"/>.
+    /// placement in <see cref="PlacementBefore"/>.
     /// </summary>
     private bool MonitorFoundUnexpectedRole(string resource, string node)
     {
         var firstActionBegin = ActionsOf(resource, node).FirstOrDefault()?.Begin;
         return CallsOf(resource, node, "monitor").Any(call => call.End <= firstActionBegin
-            && !Before.Contains(new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
+            && !PlacementBefore.Contains(
+                new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
     }
 
     private static bool IsFailure(RecordedCall call, string resource, string node) =>
@@ -84,5 +87,5 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
         && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)
         && call is not { Action: "probe", ExitCode: AgentVerdict.NotRunning };
 
-    private bool Has(double time) => time >= (from?.At ?? 0) && time < to.At;
+    private bool IsInPhase(double time) => time >= (from?.At ?? 0) && time < to.At;
 }

@@ -8,25 +8,26 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
 {
-    public IEnumerable<ComparedPhase> Phases()
+    public IEnumerable<ComparedPhase> SplitIntoPhases()
     {
         // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous one.
         // The first phase starts with the cluster, for which these are null.
-        RecordedRest? theirs = null, ours = null;
-        foreach (var next in Ocf.Rests)
+        RecordedRest? pacemakerStart = null, ocfStart = null;
+        foreach (var ocfEnd in Ocf.Rests)
         {
-            var same = Pacemaker.Rests.FirstOrDefault(each => (each.Line, each.Run) == (next.Line, next.Run));
+            var pacemakerEnd =
+                Pacemaker.Rests.FirstOrDefault(each => (each.Line, each.Run) == (ocfEnd.Line, ocfEnd.Run));
             // Skip a step before which Pacemaker had not settled, or which it reached in another order.
-            if (same is null || same.At < theirs?.At) continue;
+            if (pacemakerEnd is null || pacemakerEnd.At < pacemakerStart?.At) continue;
             yield return new ComparedPhase(
-                ours?.Line ?? 0,
-                ours?.Verb ?? "",
-                new Reaction(Pacemaker, theirs, same),
-                new Reaction(Ocf, ours, next),
-                new Dependencies((ours ?? next).ClusterFile),
-                new Dependencies(next.ClusterFile));
-            theirs = same;
-            ours = next;
+                ocfStart?.Line ?? 0,
+                ocfStart?.Verb ?? "",
+                new Reaction(Pacemaker, pacemakerStart, pacemakerEnd),
+                new Reaction(Ocf, ocfStart, ocfEnd),
+                new Dependencies((ocfStart ?? ocfEnd).ClusterFile),
+                new Dependencies(ocfEnd.ClusterFile));
+            pacemakerStart = pacemakerEnd;
+            ocfStart = ocfEnd;
         }
     }
 }

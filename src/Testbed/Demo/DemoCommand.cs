@@ -31,7 +31,7 @@ internal static class DemoCommand
     }
 
     /// <summary>Runs the demo scenario, and returns the result and the frames to show.</summary>
-    public static (RunResult Run, IReadOnlyList<DemoFrame> Frames) Play(ulong seed)
+    public static (RunResult Run, IReadOnlyList<DemoFrame> Frames) RunScenario(ulong seed)
     {
         var scenario = EmbeddedScenario.Read("Demo.demo.yaml");
         var recorder = new DemoRecorder(scenario);
@@ -40,27 +40,28 @@ internal static class DemoCommand
         return (run, recorder.Frames);
     }
 
-    private static async Task<int> RunAsync(ulong seed, string? image, Terminal terminal, CancellationToken stop)
+    private static async Task<int> RunAsync(ulong seed, string? imagePath, Terminal terminal, CancellationToken stop)
     {
-        var (run, frames) = Play(seed);
-        if (image is not null)
+        var (run, frames) = RunScenario(seed);
+        if (imagePath is not null)
         {
-            Draw(frames, image);
+            SaveTimeline(frames, imagePath);
             return ExitCode.Success;
         }
 
-        if (terminal.OutputIsLive) await DemoScreen.PlayAsync(frames, AnsiConsole.Console, stop);
+        if (terminal.IsOutputInteractive) await DemoScreen.PlayAsync(frames, AnsiConsole.Console, stop);
         else DemoText.Write(frames, terminal.Output);
         terminal.Output.WriteLine();
-        terminal.Output.WriteLine($"seed {seed}, trace hash {SimulatedRun.Hash(run.TraceHash)}: the same every time.");
+        terminal.Output
+            .WriteLine($"seed {seed}, trace hash {SimulatedRun.FormatHash(run.TraceHash)}: the same every time.");
         terminal.Output.WriteLine(
             "The nodes ran the code that runs on real ones, " +
-            $"{Words.Span(run.VirtualTime)} of it in virtual time. Go on with a split brain:");
+            $"{HumanFormat.Duration(run.VirtualTime)} of it in virtual time. Go on with a split brain:");
         terminal.Output.WriteLine($"    {CommandText.Program} sim run scenarios/two-node-split-brain.yaml");
         return run.Verdict == Verdict.Held ? ExitCode.Success : ExitCode.ClaimFailed;
     }
 
-    private static void Draw(IReadOnlyList<DemoFrame> frames, string path)
+    private static void SaveTimeline(IReadOnlyList<DemoFrame> frames, string path)
     {
         try
         {

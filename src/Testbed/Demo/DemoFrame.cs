@@ -3,14 +3,14 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>The demo's cluster in one moment of virtual time, and what has just happened.</summary>
-/// <param name="What">The kind of the latest event; null if <c>Description</c> is empty.</param>
-internal sealed record DemoFrame(TimeSpan At, IReadOnlyList<DemoNode> Nodes, Happening? What, string Description);
+/// <param name="EventKind">The kind of the latest event; null if <c>Description</c> is empty.</param>
+internal sealed record DemoFrame(TimeSpan At, IReadOnlyList<DemoNode> Nodes, Happening? EventKind, string Description);
 
 /// <summary>What the demo shows of a node.</summary>
 /// <param name="View">The names of the members of its view.</param>
-/// <param name="Runs">The resources that are really active on it.</param>
+/// <param name="ActiveResources">The resources that are really active on it.</param>
 internal sealed record DemoNode(
-    string Name, bool HasPower, bool IsUp, bool IsQuorate, bool IsFenced, string View, string Runs)
+    string Name, bool HasPower, bool IsUp, bool IsQuorate, bool IsFenced, string View, string ActiveResources)
 {
     public string State => this switch
     {

@@ -10,47 +10,47 @@ namespace Ocf.Cli;
 internal static class DemoScreen
 {
     /// <summary>The duration of the animation, regardless of the length of the run.</summary>
-    private static readonly TimeSpan Length = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan AnimationDuration = TimeSpan.FromSeconds(8);
 
-    private static readonly TimeSpan Refresh = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(50);
 
-    private const int Lines = 10;
+    private const int MaxEventLines = 10;
 
     public static async Task PlayAsync(IReadOnlyList<DemoFrame> frames, IAnsiConsole console, CancellationToken stop)
     {
         var clock = System.Diagnostics.Stopwatch.StartNew();
         var end = frames[^1].At;
-        await console.Live(Draw(frames, shown: 0, TimeSpan.Zero)).StartAsync(async live =>
+        await console.Live(BuildScreen(frames, frameIndex: 0, TimeSpan.Zero)).StartAsync(async live =>
         {
-            var shown = 0;
+            var frameIndex = 0;
             while (!stop.IsCancellationRequested)
             {
-                var now = end * Math.Min(1, clock.Elapsed / Length);
-                while (shown + 1 < frames.Count && frames[shown + 1].At <= now) shown++;
-                live.UpdateTarget(Draw(frames, shown, now));
+                var now = end * Math.Min(1, clock.Elapsed / AnimationDuration);
+                while (frameIndex + 1 < frames.Count && frames[frameIndex + 1].At <= now) frameIndex++;
+                live.UpdateTarget(BuildScreen(frames, frameIndex, now));
                 live.Refresh();
                 if (now >= end) return;
-                await Task.Delay(Refresh, CancellationToken.None);
+                await Task.Delay(RefreshInterval, CancellationToken.None);
             }
         });
     }
 
     /// <summary>Builds the screen as it looks after the frame with index <c>shown</c>.</summary>
-    public static IRenderable Draw(IReadOnlyList<DemoFrame> frames, int shown, TimeSpan now)
+    public static IRenderable BuildScreen(IReadOnlyList<DemoFrame> frames, int frameIndex, TimeSpan now)
     {
         var table = new Table().Border(TableBorder.Rounded).Title("[bold]three nodes, one address[/]");
         foreach (var header in (string[])["node", "state", "members it sees", "runs"]) table.AddColumn(header);
-        foreach (var node in frames[shown].Nodes) table.AddRow(Cells(node));
-        var events = frames.Take(shown + 1).Where(frame => frame.Description != "").TakeLast(Lines);
+        foreach (var node in frames[frameIndex].Nodes) table.AddRow(FormatNodeRow(node));
+        var events = frames.Take(frameIndex + 1).Where(frame => frame.Description != "").TakeLast(MaxEventLines);
         var eventText = string.Join('\n', events.Select(frame =>
-            Markup.Escape($"{Words.Moment(frame.At),11}  {frame.Description}")).DefaultIfEmpty(" "));
+            Markup.Escape($"{HumanFormat.RunTime(frame.At),11}  {frame.Description}")).DefaultIfEmpty(" "));
         return new Rows(
             table,
-            new Markup($"[dim]virtual time {Markup.Escape(Words.Moment(now))}[/]"),
+            new Markup($"[dim]virtual time {Markup.Escape(HumanFormat.RunTime(now))}[/]"),
             new Markup(eventText));
     }
 
-    private static string[] Cells(DemoNode node)
+    private static string[] FormatNodeRow(DemoNode node)
     {
         var color = node switch { { IsQuorate: true } => "green", { HasPower: false } => "red", _ => "yellow" };
         return
@@ -58,7 +58,7 @@ internal static class DemoScreen
             $"[bold]{Markup.Escape(node.Name)}[/]",
             $"[{color}]{Markup.Escape(node.State)}[/]",
             Markup.Escape(node.View),
-            node.Runs == "" ? "" : $"[bold green]{Markup.Escape(node.Runs)}[/]",
+            node.ActiveResources == "" ? "" : $"[bold green]{Markup.Escape(node.ActiveResources)}[/]",
         ];
     }
 }

@@ -8,13 +8,13 @@ internal static class DemoText
         DemoFrame? last = null;
         foreach (var frame in frames)
         {
-            if (frame.Description != "") writer.WriteLine($"{Words.Moment(frame.At),11}  {frame.Description}");
+            if (frame.Description != "") writer.WriteLine($"{HumanFormat.RunTime(frame.At),11}  {frame.Description}");
             last = frame;
         }
 
         if (last is null) return;
         writer.WriteLine();
         foreach (var node in last.Nodes)
-            writer.WriteLine($"{node.Name,-8}{node.State,-14}{node.View,-22}{node.Runs}".TrimEnd());
+            writer.WriteLine($"{node.Name,-8}{node.State,-14}{node.View,-22}{node.ActiveResources}".TrimEnd());
     }
 }

@@ -7,12 +7,12 @@ namespace Ocf.Cli;
 /// <summary>Writes and reads the result files of a search: one for a whole campaign, or one for each shard.</summary>
 internal static class CampaignFile
 {
-    private const string Whole = "explore.json";
+    private const string DefaultFileName = "explore.json";
 
     /// <summary>
     /// Returns the path of a result file. The name includes the shard, so that all shards can share a folder.
     /// </summary>
-    public static string PathOf(string folder, Shard shard, string name = Whole)
+    public static string GetPath(string folder, Shard shard, string name = DefaultFileName)
     {
         var part = shard == Shard.Whole ? "" : $"-{shard.Index}-of-{shard.Count}";
         return Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(name)}{part}{Path.GetExtension(name)}");
@@ -21,19 +21,20 @@ internal static class CampaignFile
     /// <summary>Writes the report as JSON, JUnit XML and CSV. Returns the path of the JSON file.</summary>
     public static string Write(string folder, CampaignReport report)
     {
-        var path = PathOf(folder, report.Shard);
+        var path = GetPath(folder, report.Shard);
         // Write atomically, so that a program that collects the shards never sees a partial file.
-        WholeFile.Write(path, stream => CampaignJson.Write(report, stream));
-        WholeFile.Write(
-            PathOf(folder, report.Shard, JUnitDocument.FileName), stream => CampaignTables.WriteJUnit(report, stream));
-        WholeFile.Write(PathOf(folder, report.Shard, "claims.csv"), stream => CampaignTables.WriteCsv(report, stream));
+        AtomicOutputFile.Write(path, stream => CampaignJson.Write(report, stream));
+        AtomicOutputFile.Write(
+            GetPath(folder, report.Shard, JUnitDocument.FileName), stream => CampaignTables.WriteJUnit(report, stream));
+        AtomicOutputFile.Write(
+            GetPath(folder, report.Shard, "claims.csv"), stream => CampaignTables.WriteCsv(report, stream));
         return path;
     }
 
     /// <summary>
     /// Expands the arguments into result files, in a fixed order. A folder stands for the shard results in it.
     /// </summary>
-    public static IEnumerable<string> Find(IEnumerable<string> names)
+    public static IEnumerable<string> FindResultFiles(IEnumerable<string> names)
     {
         foreach (var name in names)
         {
@@ -50,7 +51,7 @@ internal static class CampaignFile
         }
     }
 
-    public static string FormatOf(string path) => Open(path, json => Text(json, "format"));
+    public static string ReadFormat(string path) => ParseFile(path, json => ReadString(json, "format"));
 
     public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
 
@@ -58,17 +59,18 @@ internal static class CampaignFile
     /// Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written
     /// by this version of the program.
     /// </summary>
-    public static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
+    public static T Read<T>(string path, string format, Func<JsonElement, T> read) => ParseFile(path, json =>
     {
-        if (Text(json, "format") == format && Text(json, "version") == VersionAction.Version) return read(json);
+        if (ReadString(json, "format") == format && ReadString(json, "version") == VersionAction.Version)
+            return read(json);
         throw new CommandFailure(
             ExitCode.Usage,
-            $"{path}:1:1: this is a result in the format {Text(json, "format")} of version " +
-            $"{Text(json, "version")}; this program is version {VersionAction.Version} and reads {format}");
+            $"{path}:1:1: this is a result in the format {ReadString(json, "format")} of version " +
+            $"{ReadString(json, "version")}; this program is version {VersionAction.Version} and reads {format}");
     });
 
     /// <summary>Calls <c>read</c> with the file's JSON, and reports a bad file as a usage error.</summary>
-    private static T Open<T>(string path, Func<JsonElement, T> read)
+    private static T ParseFile<T>(string path, Func<JsonElement, T> read)
     {
         try
         {
@@ -99,66 +101,70 @@ internal static class CampaignFile
         var shard = json.TryGetProperty("shard", out var part) ? Shard.Parse(part.GetString() ?? "") : Shard.Whole;
         if (shard is null) throw new FormatException($"'{part}' is no shard");
         return new CampaignReport(
-            Text(json, "seeds"), shard, Text(json, "search"), Span(json, "wallSeconds"),
+            ReadString(json, "seeds"), shard, ReadString(json, "search"), ReadSeconds(json, "wallSeconds"),
             [.. json.GetProperty("scenarios").EnumerateArray().Select(ReadTally)]);
     }
 
     private static Tally ReadTally(JsonElement json)
     {
-        var outcome = Word<Outcome>(json, "outcome");
-        var tally = new Tally(Text(json, "file"), Text(json, "name"), Text(json, "digest"), outcome);
+        var outcome = ReadEnum<Outcome>(json, "outcome");
+        var tally = new Tally(ReadString(json, "file"), ReadString(json, "name"), ReadString(json, "digest"), outcome);
         tally.AddCounts(
-            Number(json, "seeds"), Number(json, "exhausted"), Number(json, "runs"), Number(json, "failed"),
-            Number(json, "undecided"), Number(json, "bugs"), Number(json, "events"), Span(json, "virtualSeconds"),
-            ulong.Parse(Text(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
-        tally.WithoutChoice = Number(json, "withoutChoice");
-        tally.ChoicePoints = Number(json, "choicePoints");
+            ReadLong(json, "seeds"), ReadLong(json, "exhausted"), ReadLong(json, "runs"), ReadLong(json, "failed"),
+            ReadLong(json, "undecided"), ReadLong(json, "bugs"), ReadLong(json, "events"),
+            ReadSeconds(json, "virtualSeconds"),
+            ulong.Parse(ReadString(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+        tally.SeedsWithoutChoice = ReadLong(json, "withoutChoice");
+        tally.MaxChoicePoints = ReadLong(json, "choicePoints");
         tally.Excused.Add(json);
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
         {
-            var sum = tally.ClaimFor(
-                Text(claim, "id"), Text(claim, "kind"), Text(claim, "that"), (int)Number(claim, "line"));
-            sum.Add(
-                Number(claim, "failed"), Number(claim, "undecided"), Number(claim, "seen"),
+            var claimTally = tally.GetOrAddClaim(
+                ReadString(claim, "id"), ReadString(claim, "kind"), ReadString(claim, "that"),
+                (int)ReadLong(claim, "line"));
+            claimTally.Add(
+                ReadLong(claim, "failed"), ReadLong(claim, "undecided"), ReadLong(claim, "seen"),
                 claim.GetProperty("failures").EnumerateArray().Select(ReadFailure));
-            sum.Judgements.Add(claim);
+            claimTally.Judgements.Add(claim);
         }
 
         if (json.TryGetProperty("limits", out var limits))
-            tally.AddLimits(limits.EnumerateArray().Select(limit => (ReadLimit(limit), Text(limit, "repeat"))));
+            tally.AddLimits(limits.EnumerateArray().Select(limit => (ReadLimit(limit), ReadString(limit, "repeat"))));
         tally.Remarks.Add(json);
         tally.Groups.Add(json);
         return tally;
     }
 
     private static LimitTally ReadLimit(JsonElement json) => new(
-        Text(json, "metric"),
+        ReadString(json, "metric"),
         new LimitBound(
-            Word<Statistic>(json, "statistic"), (int)Number(json, "percentile"), Word<Comparison>(json, "comparison"),
-            Number(json, "bound"), Text(json, "that")),
-        Number(json, "values"), Number(json, "below"), Number(json, "above"), json.GetProperty("sum").GetDecimal(),
-        Number(json, "worst"), json.GetProperty("worstSeed").GetUInt64());
+            ReadEnum<Statistic>(json, "statistic"), (int)ReadLong(json, "percentile"),
+            ReadEnum<Comparison>(json, "comparison"),
+            ReadLong(json, "bound"), ReadString(json, "that")),
+        ReadLong(json, "values"), ReadLong(json, "below"), ReadLong(json, "above"),
+        json.GetProperty("sum").GetDecimal(),
+        ReadLong(json, "worst"), json.GetProperty("worstSeed").GetUInt64());
 
-    private static T Word<T>(JsonElement json, string name)
+    private static T ReadEnum<T>(JsonElement json, string name)
         where T : struct, Enum
     {
-        if (Enum.TryParse<T>(Text(json, name), ignoreCase: true, out var word)) return word;
-        throw new FormatException($"'{Text(json, name)}' is no {name}");
+        if (Enum.TryParse<T>(ReadString(json, name), ignoreCase: true, out var word)) return word;
+        throw new FormatException($"'{ReadString(json, name)}' is no {name}");
     }
 
     private static FoundFailure ReadFailure(JsonElement json) => new(
-        json.GetProperty("seed").GetUInt64(), Number(json, "run"), json.GetProperty("atSeconds").GetDecimal(),
-        Text(json, "failure"), Text(json, "explanation"), Text(json, "repeat"))
+        json.GetProperty("seed").GetUInt64(), ReadLong(json, "run"), json.GetProperty("atSeconds").GetDecimal(),
+        ReadString(json, "failure"), ReadString(json, "explanation"), ReadString(json, "repeat"))
     {
         TraceFile = json.TryGetProperty("trace", out var trace) ? trace.GetString() ?? "" : "",
         Status = StandstillJson.Read(json),
     };
 
-    private static string Text(JsonElement json, string name) =>
+    private static string ReadString(JsonElement json, string name) =>
         json.GetProperty(name).GetString() ?? throw new FormatException($"{name} is null");
 
-    private static long Number(JsonElement json, string name) => json.GetProperty(name).GetInt64();
+    private static long ReadLong(JsonElement json, string name) => json.GetProperty(name).GetInt64();
 
-    private static TimeSpan Span(JsonElement json, string name) =>
+    private static TimeSpan ReadSeconds(JsonElement json, string name) =>
         new((long)(json.GetProperty(name).GetDecimal() * TimeSpan.TicksPerSecond));
 }

@@ -19,7 +19,7 @@ internal static class CampaignJson
         json.WriteString("seeds", report.Seeds);
         if (report.Shard != Shard.Whole) json.WriteString("shard", report.Shard.ToString());
         json.WriteString("search", report.Search);
-        json.WriteNumber("wallSeconds", JsonText.Seconds(report.WallTime));
+        json.WriteNumber("wallSeconds", JsonText.ToSeconds(report.WallTime));
         json.WriteStartArray("scenarios");
         foreach (var tally in report.Scenarios) Write(json, tally);
         json.WriteEndArray();
@@ -40,29 +40,29 @@ internal static class CampaignJson
         json.WriteString("digest", tally.Digest);
         json.WriteString("outcome", tally.Outcome.ToString().ToLowerInvariant());
         json.WriteNumber("seeds", tally.Seeds);
-        json.WriteNumber("exhausted", tally.Exhausted);
-        json.WriteNumber("withoutChoice", tally.WithoutChoice);
-        json.WriteNumber("choicePoints", tally.ChoicePoints);
+        json.WriteNumber("exhausted", tally.ExhaustedSeeds);
+        json.WriteNumber("withoutChoice", tally.SeedsWithoutChoice);
+        json.WriteNumber("choicePoints", tally.MaxChoicePoints);
         json.WriteNumber("runs", tally.Runs);
         json.WriteNumber("failed", tally.Failed);
         json.WriteNumber("undecided", tally.Undecided);
         json.WriteNumber("bugs", tally.Bugs);
         json.WriteNumber("events", tally.Events);
-        json.WriteNumber("virtualSeconds", JsonText.Seconds(tally.VirtualTime));
-        json.WriteString("traceHash", SimulatedRun.Hash(tally.Hash));
+        json.WriteNumber("virtualSeconds", JsonText.ToSeconds(tally.VirtualTime));
+        json.WriteString("traceHash", SimulatedRun.FormatHash(tally.Hash));
         tally.Excused.Write(json);
         json.WriteStartArray("claims");
         foreach (var claim in tally.Claims) Write(json, claim);
         json.WriteEndArray();
         json.WriteStartArray("limits");
-        foreach (var (limit, repeat) in tally.Limits) Write(json, limit, repeat);
+        foreach (var (limit, reproduceCommand) in tally.Limits) Write(json, limit, reproduceCommand);
         json.WriteEndArray();
         RemarkTally.Write(tally.ReportedRemarks, json);
         tally.Groups.Write(json);
         json.WriteEndObject();
     }
 
-    private static void Write(Utf8JsonWriter json, LimitTally limit, string repeat)
+    private static void Write(Utf8JsonWriter json, LimitTally limit, string reproduceCommand)
     {
         json.WriteStartObject();
         json.WriteString("metric", limit.Metric);
@@ -78,7 +78,7 @@ internal static class CampaignJson
         json.WriteNumber("sum", limit.Sum);
         json.WriteNumber("worst", limit.Worst);
         json.WriteNumber("worstSeed", limit.WorstSeed);
-        json.WriteString("repeat", repeat);
+        json.WriteString("repeat", reproduceCommand);
         json.WriteEndObject();
     }
 
@@ -94,17 +94,17 @@ internal static class CampaignJson
         json.WriteNumber("seen", claim.Seen);
         claim.Judgements.Write(json);
         json.WriteStartArray("failures");
-        foreach (var run in claim.Failures)
+        foreach (var failure in claim.Failures)
         {
             json.WriteStartObject();
-            json.WriteNumber("seed", run.Seed);
-            json.WriteNumber("run", run.Run);
-            json.WriteNumber("atSeconds", run.AtSeconds);
-            json.WriteString("failure", run.Kind);
-            json.WriteString("explanation", run.Explanation);
-            json.WriteString("repeat", run.Repeat);
-            if (run.TraceFile != "") json.WriteString("trace", run.TraceFile);
-            StandstillJson.Write(json, run.Status);
+            json.WriteNumber("seed", failure.Seed);
+            json.WriteNumber("run", failure.Run);
+            json.WriteNumber("atSeconds", failure.AtSeconds);
+            json.WriteString("failure", failure.Kind);
+            json.WriteString("explanation", failure.Explanation);
+            json.WriteString("repeat", failure.ReproduceCommand);
+            if (failure.TraceFile != "") json.WriteString("trace", failure.TraceFile);
+            StandstillJson.Write(json, failure.Status);
             json.WriteEndObject();
         }
 

@@ -19,25 +19,25 @@ internal sealed record CampaignReport(
         get
         {
             if (Scenarios.Any(tally => tally.Bugs > 0)) return Cli.ExitCode.InternalError;
-            int[] codes = [.. Scenarios.Select(CodeOf)];
+            int[] codes = [.. Scenarios.Select(GetExitCode)];
             if (codes.Contains(Cli.ExitCode.ClaimFailed)) return Cli.ExitCode.ClaimFailed;
             return codes.Contains(Cli.ExitCode.Undecided) ? Cli.ExitCode.Undecided : Cli.ExitCode.Success;
         }
     }
 
     /// <summary>Returns whether the scenario counts as failed because of its remarks.</summary>
-    public bool RemarksFail(Tally tally) =>
+    public bool IsFailedByRemarks(Tally tally) =>
         IsStrict && tally.Outcome == Outcome.Pass && tally.ReportedRemarks.Count > 0;
 
     /// <summary>
     /// Returns the exit code for one scenario, given the outcome that it expects. A scenario that is meant to fail
     /// succeeds only if something failed, and one with an unknown outcome always succeeds.
     /// </summary>
-    public int CodeOf(Tally tally) => tally.Outcome switch
+    public int GetExitCode(Tally tally) => tally.Outcome switch
     {
         Outcome.Unknown => Cli.ExitCode.Success,
         Outcome.Fail => tally.Failed + tally.BrokenLimits > 0 ? Cli.ExitCode.Success : Cli.ExitCode.ClaimFailed,
-        _ when tally.Failed + tally.BrokenLimits > 0 || RemarksFail(tally) => Cli.ExitCode.ClaimFailed,
+        _ when tally.Failed + tally.BrokenLimits > 0 || IsFailedByRemarks(tally) => Cli.ExitCode.ClaimFailed,
         _ => tally.Undecided > 0 ? Cli.ExitCode.Undecided : Cli.ExitCode.Success,
     };
 }

@@ -12,73 +12,75 @@ internal static class CampaignTables
         ["scenario", "file", "kind", "id", "result", "runs", "failed_runs", "undecided_runs", "seed"];
 
     public static void WriteJUnit(CampaignReport report, Stream stream) =>
-        JUnitDocument.Write(report.Scenarios.Select(tally => Suite(tally, report)), report.WallTime, stream);
+        JUnitDocument.Write(report.Scenarios.Select(tally => CreateSuite(tally, report)), report.WallTime, stream);
 
     public static void WriteCsv(CampaignReport report, Stream stream) =>
-        CsvTable.Write(Header, report.Scenarios.SelectMany(Rows), stream);
+        CsvTable.Write(Header, report.Scenarios.SelectMany(CreateRows), stream);
 
-    private static JUnitSuite Suite(Tally tally, CampaignReport report)
+    private static JUnitSuite CreateSuite(Tally tally, CampaignReport report)
     {
         JUnitCase[] cases =
         [
-            .. tally.Claims.Select(Case),
-            .. tally.Limits.Where(limit => limit.Counts.Count > 0).Select(limit => Case(limit.Counts, limit.Repeat)),
-            .. tally.ReportedRemarks.Select(remark => JUnitReport.Case(remark, report.RemarksFail(tally))),
+            .. tally.Claims.Select(CreateCase),
+            .. tally.Limits.Where(limit => limit.Counts.Count > 0)
+                .Select(limit => CreateCase(limit.Counts, limit.Repeat)),
+            .. tally.ReportedRemarks.Select(remark => JUnitReport.ToTestCase(remark, report.IsFailedByRemarks(tally))),
         ];
         var suite = new JUnitSuite(tally.Name, tally.File, report.WallTime / report.Scenarios.Count, cases)
         {
             Properties = [("seeds", report.Seeds), ("search", report.Search), ("runs", Cell(tally.Runs))],
         };
-        var isPassed = tally.Bugs == 0 && report.CodeOf(tally) == ExitCode.Success;
-        return suite.AgreeingWith(isPassed, "no claim failed, although this scenario is meant to show that one does");
+        var isPassed = tally.Bugs == 0 && report.GetExitCode(tally) == ExitCode.Success;
+        return suite.WithOverallResult(
+            isPassed, "no claim failed, although this scenario is meant to show that one does");
     }
 
-    private static JUnitCase Case(ClaimTally claim)
+    private static JUnitCase CreateCase(ClaimTally claim)
     {
-        var runs = claim.Failures.Select(
-            run => $"seed {run.Seed} at {Cell(run.AtSeconds, "F3")} s: {run.Explanation}\n{run.Repeat}");
+        var failureTexts = claim.Failures.Select(
+            run => $"seed {run.Seed} at {Cell(run.AtSeconds, "F3")} s: {run.Explanation}\n{run.ReproduceCommand}");
         var type = claim.Failures.FirstOrDefault() is { Kind: not "" } first ? first.Kind : claim.Kind;
-        return ResultOf(claim) switch
+        return GetResult(claim) switch
         {
-            "failed" => new JUnitCase(claim.Id, JUnitResult.Failure, type, claim.Text, string.Join("\n", runs)),
+            "failed" => new JUnitCase(claim.Id, JUnitResult.Failure, type, claim.Text, string.Join("\n", failureTexts)),
             "undecided" => new JUnitCase(
-                claim.Id, JUnitResult.Error, type, claim.Text, $"open in {Words.Count(claim.Undecided, "run")}"),
+                claim.Id, JUnitResult.Error, type, claim.Text, $"open in {HumanFormat.Count(claim.Undecided, "run")}"),
             "unseen" => new JUnitCase(claim.Id, JUnitResult.Skipped, Message: "true in no run"),
             "not-judged" => new JUnitCase(
-                claim.Id, JUnitResult.Skipped, Message: JUnitReport.WhyVacuous(claim.Judgements)),
+                claim.Id, JUnitResult.Skipped, Message: JUnitReport.SkipReason(claim.Judgements)),
             _ => new JUnitCase(claim.Id, JUnitResult.Passed),
         };
     }
 
-    private static JUnitCase Case(LimitTally limit, string repeat) => new(
+    private static JUnitCase CreateCase(LimitTally limit, string reproduceCommand) => new(
         $"limit {limit.Metric}", limit.IsBroken ? JUnitResult.Failure : JUnitResult.Passed, "limit",
-        $"{limit.Bound.Text}: worst with seed {limit.WorstSeed}", repeat);
+        $"{limit.Bound.Text}: worst with seed {limit.WorstSeed}", reproduceCommand);
 
-    private static IEnumerable<string[]> Rows(Tally tally)
+    private static IEnumerable<string[]> CreateRows(Tally tally)
     {
-        string[] Row(string kind, string id, string result, string failed, string undecided, ulong? seed) =>
+        string[] CreateRow(string kind, string id, string result, string failed, string undecided, ulong? seed) =>
         [
             tally.Name, tally.File, kind, id, result, Cell(tally.Runs), failed, undecided,
             seed is { } known ? Cell(known) : "",
         ];
 
         foreach (var claim in tally.Claims)
-            yield return Row(
-                claim.Kind, claim.Id, ResultOf(claim), Cell(claim.Failed), Cell(claim.Undecided),
+            yield return CreateRow(
+                claim.Kind, claim.Id, GetResult(claim), Cell(claim.Failed), Cell(claim.Undecided),
                 claim.Failures.FirstOrDefault()?.Seed);
         foreach (var (limit, _) in tally.Limits)
-            yield return Row(
+            yield return CreateRow(
                 "limit", $"{limit.Metric} {limit.Bound.Text}", CampaignJson.VerdictOf(limit), failed: "", undecided: "",
                 limit.Count > 0 ? limit.WorstSeed : null);
         foreach (var remark in tally.ReportedRemarks)
-            yield return Row(
+            yield return CreateRow(
                 "remark", remark.Remark.Subject, remark.KindName, failed: "", undecided: "", remark.FirstSeed);
     }
 
     /// <summary>
     /// Returns the result of a claim over all runs. "unseen" means that a <c>sometimes</c> claim was true in no run.
     /// </summary>
-    private static string ResultOf(ClaimTally claim)
+    private static string GetResult(ClaimTally claim)
     {
         if (claim.Failed > 0) return "failed";
         if (claim.Kind == ClaimReport.Sometimes) return claim.Seen > 0 ? "held" : "unseen";

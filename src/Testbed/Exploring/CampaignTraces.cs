@@ -10,16 +10,16 @@ internal static class CampaignTraces
 
     public static void Write(string folder, CampaignReport report)
     {
-        var names = ResultNames.Of(report.Scenarios.Select(tally => tally.Name));
+        var names = ResultNames.MakeUnique(report.Scenarios.Select(tally => tally.Name));
         foreach (var (tally, name) in report.Scenarios.Zip(names))
             foreach (var claim in tally.Claims)
-                claim.Replace(failure => Written(folder, name, failure));
+                claim.UpdateFailures(failure => WriteTrace(folder, name, failure));
     }
 
     /// <summary>
     /// Writes the failure's trace, if it has one, and returns the failure with the file's path instead.
     /// </summary>
-    private static FoundFailure Written(string folder, string name, FoundFailure failure)
+    private static FoundFailure WriteTrace(string folder, string name, FoundFailure failure)
     {
         if (failure.Trace is not { } trace) return failure;
         var file = Path.Combine(Folder, $"{name}-seed-{failure.Seed}-run-{failure.Run}.trace");

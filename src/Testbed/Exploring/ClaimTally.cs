@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class ClaimTally(string id, string kind, string text, int line)
 {
-    public const int FailuresKept = 3;
+    public const int MaxFailures = 3;
 
     /// <summary>The id and kind of the pseudo-claim under which bugs of Ocf itself are counted.</summary>
     public const string Bug = "bug";
@@ -41,13 +41,13 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
         if (verdict == Verdict.Undecided) Undecided++;
         if (verdict != Verdict.Failed) return;
         Failed++;
-        if (_failures.Count < FailuresKept) _failures.Add(failure);
+        if (_failures.Count < MaxFailures) _failures.Add(failure);
     }
 
     /// <summary>Replaces each kept failure with a more detailed version of it.</summary>
-    public void Replace(Func<FoundFailure, FoundFailure> more)
+    public void UpdateFailures(Func<FoundFailure, FoundFailure> update)
     {
-        for (var i = 0; i < _failures.Count; i++) _failures[i] = more(_failures[i]);
+        for (var i = 0; i < _failures.Count; i++) _failures[i] = update(_failures[i]);
     }
 
     /// <summary>Merges the results of other runs. The order of merging does not affect the outcome.</summary>
@@ -56,21 +56,22 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
         Failed += failed;
         Undecided += undecided;
         Seen += seen;
-        FoundFailure[] first =
+        FoundFailure[] earliest =
         [
-            .. _failures.Concat(failures).OrderBy(one => one.Seed).ThenBy(one => one.Run).Take(FailuresKept),
+            .. _failures.Concat(failures).OrderBy(failure => failure.Seed).ThenBy(failure => failure.Run)
+                .Take(MaxFailures),
         ];
         _failures.Clear();
-        _failures.AddRange(first);
+        _failures.AddRange(earliest);
     }
 }
 
 /// <summary>A run in which a claim failed.</summary>
 /// <param name="Run">The zero-based index of the run among those of its seed.</param>
 /// <param name="Kind">Such as <c>safety</c>; empty for a bug.</param>
-/// <param name="Repeat">The command that reproduces the run.</param>
+/// <param name="ReproduceCommand">The command that reproduces the run.</param>
 internal sealed record FoundFailure(
-    ulong Seed, long Run, decimal AtSeconds, string Kind, string Explanation, string Repeat)
+    ulong Seed, long Run, decimal AtSeconds, string Kind, string Explanation, string ReproduceCommand)
 {
     /// <summary>The run's choices, in the process that made the run; null if they are not wanted.</summary>
     public RunTrace? Trace { get; init; }

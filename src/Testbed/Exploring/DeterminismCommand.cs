@@ -12,18 +12,18 @@ internal static class DeterminismCommand
     private const int DefaultRuns = 100;
 
     /// <summary>Hashes of this many runs fit into memory easily.</summary>
-    private const int MostRuns = 10_000_000;
+    private const int MaxRuns = 10_000_000;
 
     public static Command Create(Terminal terminal)
     {
-        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
+        var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
         var runs = NumberOption.Create(
             "--runs",
             "N",
             $"Take the seeds 1..N of each scenario (default: {DefaultRuns})",
             DefaultRuns,
-            most: MostRuns);
-        var jobs = NumberOption.Jobs();
+            max: MaxRuns);
+        var jobs = NumberOption.CreateJobsOption();
         var command = new Command("check-determinism", "Make every run in two processes and compare them")
         {
             files, runs, jobs,
@@ -39,38 +39,39 @@ internal static class DeterminismCommand
     private static async Task<int> CheckAsync(
         IReadOnlyList<Scenario> scenarios, int runs, int jobs, Terminal terminal, CancellationToken stop)
     {
-        var different = 0L;
+        var differenceCount = 0L;
         using (var progress = new ProgressLine(terminal, 2L * runs * scenarios.Count))
         {
             foreach (var scenario in scenarios)
             {
-                var twins = new Twins(scenario.FileName, Math.Max(1, jobs / 2));
-                var found = await twins.CompareAsync(runs, () => progress.Advance(scenario.Name), stop);
-                different += found.Count;
-                if (found.Count > 0) await ExplainAsync(scenario, found, twins, terminal, stop);
+                var comparer = new TwoProcessComparer(scenario.FileName, Math.Max(1, jobs / 2));
+                var differingSeeds = await comparer.CompareAsync(runs, () => progress.Advance(scenario.Name), stop);
+                differenceCount += differingSeeds.Count;
+                if (differingSeeds.Count > 0) await ExplainAsync(scenario, differingSeeds, comparer, terminal, stop);
             }
         }
 
-        var all = (long)runs * scenarios.Count;
+        var totalRuns = (long)runs * scenarios.Count;
         terminal.Output.WriteLine(
-            $"{Words.Count(all, "double run")} of {Words.Count(scenarios.Count, "scenario")} in two processes: " +
-            $"{Words.Number(different)} different");
-        return different == 0 ? ExitCode.Success : ExitCode.Nondeterministic;
+            $"{HumanFormat.Count(totalRuns, "double run")} of {HumanFormat.Count(scenarios.Count, "scenario")} in two processes: " +
+            $"{HumanFormat.Number(differenceCount)} different");
+        return differenceCount == 0 ? ExitCode.Success : ExitCode.Nondeterministic;
     }
 
     private static async Task ExplainAsync(
-        Scenario scenario, IReadOnlyList<ulong> seeds, Twins twins, Terminal terminal, CancellationToken stop)
+        Scenario scenario, IReadOnlyList<ulong> seeds, TwoProcessComparer comparer, Terminal terminal,
+        CancellationToken stop)
     {
         var writer = terminal.Output;
-        writer.WriteLine($"{scenario.Name}: {Words.Count(seeds.Count, "seed")} gave two different runs");
-        var (entry, left, right) = await twins.FirstDifferenceAsync(seeds[0], stop);
+        writer.WriteLine($"{scenario.Name}: {HumanFormat.Count(seeds.Count, "seed")} gave two different runs");
+        var (equalEvents, left, right) = await comparer.FindFirstDifferenceAsync(seeds[0], stop);
         if (left == right)
         {
             writer.WriteLine($"  seed {seeds[0]} gave the same run when it was made again: not every time, then");
             return;
         }
 
-        writer.WriteLine($"  seed {seeds[0]}: the first {Words.Number(entry)} events are the same; then");
+        writer.WriteLine($"  seed {seeds[0]}: the first {HumanFormat.Number(equalEvents)} events are the same; then");
         writer.WriteLine($"    one process:   {(left == "" ? "(the run has ended)" : left)}");
         writer.WriteLine($"    the other one: {(right == "" ? "(the run has ended)" : right)}");
     }

@@ -12,17 +12,17 @@ internal static class ExploreCommand
 {
     private const int DefaultRuns = 1000;
 
-    private const int MostSeeds = 1_000_000_000;
+    private const int MaxSeeds = 1_000_000_000;
 
     public static Command Create(Terminal terminal)
     {
-        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
-        var minutes = Minutes();
-        var runs = Runs();
-        var seed = SeedOptions.One();
-        var seeds = SeedOptions.Many();
-        var shard = Shard.Option();
-        var jobs = NumberOption.Jobs();
+        var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
+        var minutes = CreateMinutesOption();
+        var runs = CreateRunsOption();
+        var seed = SeedOptions.CreateSeedOption();
+        var seeds = SeedOptions.CreateSeedsOption();
+        var shard = Shard.CreateOption();
+        var jobs = NumberOption.CreateJobsOption();
         var strict = RunOutput.StrictOption();
         var results = new Option<string?>("--results")
         {
@@ -34,22 +34,22 @@ internal static class ExploreCommand
         {
             files, minutes, runs, seed, seeds, shard, jobs, strict, results, format,
         };
-        var search = SearchOptions.AddTo(command);
-        RefuseTwo(command, minutes, runs, seed, seeds);
+        var readSearchOptions = SearchOptions.AddOptionsTo(command);
+        MakeMutuallyExclusive(command, minutes, runs, seed, seeds);
         RefuseStrictShard(command, strict, shard);
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
             var folder = parsed.GetValue(results);
             var campaign = new Campaign(
-                search(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
+                readSearchOptions(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
                 parsed.GetValue(jobs), folder is not null);
-            var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
+            var timeLimit = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
             // A time-limited search gets more seeds than it can finish, so that the time limit ends it.
-            var defaultValue = parsed.GetValue(runs) ?? (enough is null ? DefaultRuns : MostSeeds);
+            var runCount = parsed.GetValue(runs) ?? (timeLimit is null ? DefaultRuns : MaxSeeds);
             var chosenSeeds = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
-            var asked = chosenSeeds ?? First(campaign.Search.SeedsFor(defaultValue));
-            var report = Run(campaign, scenarios, asked, enough, terminal, stop);
+            var seedsToRun = chosenSeeds ?? CreateFirstSeeds(campaign.Search.CountSeedsFor(runCount));
+            var report = Run(campaign, scenarios, seedsToRun, timeLimit, terminal, stop);
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
             {
@@ -71,28 +71,28 @@ internal static class ExploreCommand
     }
 
     private static CampaignReport Run(
-        Campaign campaign, IReadOnlyList<Scenario> scenarios, SeedSet seeds, TimeSpan? minutes, Terminal terminal,
+        Campaign campaign, IReadOnlyList<Scenario> scenarios, SeedSet seeds, TimeSpan? totalTime, Terminal terminal,
         CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
         var tallies = new List<Tally>();
-        var enough = minutes / scenarios.Count;
-        var total = minutes is { } limit
-            ? (long)(limit.TotalMinutes * Campaign.TicksPerMinute)
-            : campaign.Shard.CountOf(seeds.Count) * scenarios.Count;
-        using (var progress = new ProgressLine(terminal, total))
+        var timePerScenario = totalTime / scenarios.Count;
+        var totalProgress = totalTime is { } limit
+            ? (long)(limit.TotalMinutes * Campaign.ProgressUnitsPerMinute)
+            : campaign.Shard.CountSeeds(seeds.Count) * scenarios.Count;
+        using (var progress = new ProgressLine(terminal, totalProgress))
         {
             foreach (var scenario in scenarios)
-                tallies.Add(campaign.Run(scenario, seeds.All(), enough, progress, stop));
+                tallies.Add(campaign.Run(scenario, seeds.All(), timePerScenario, progress, stop));
         }
 
-        var covered = minutes is null ? seeds.ToString() : "1..";
-        return new CampaignReport(covered, campaign.Shard, campaign.Search.ToString(), clock.Elapsed, tallies);
+        var seedsText = totalTime is null ? seeds.ToString() : "1..";
+        return new CampaignReport(seedsText, campaign.Shard, campaign.Search.ToString(), clock.Elapsed, tallies);
     }
 
-    private static SeedSet First(int count) => new([new SeedRange(First: 1, (ulong)count)]);
+    private static SeedSet CreateFirstSeeds(int count) => new([new SeedRange(First: 1, (ulong)count)]);
 
-    public static Option<double?> Minutes()
+    public static Option<double?> CreateMinutesOption()
     {
         var minutes = new Option<double?>("--minutes")
         {
@@ -111,9 +111,9 @@ internal static class ExploreCommand
         return minutes;
     }
 
-    private static Option<int?> Runs() => NumberOption.Optional(
+    private static Option<int?> CreateRunsOption() => NumberOption.CreateOptional(
         "--runs", "N", $"Take the seeds 1..N of each scenario; coyote: seeds for N runs (default: {DefaultRuns})",
-        most: MostSeeds);
+        max: MaxSeeds);
 
     /// <summary>
     /// Rejects <c>--strict</c> together with <c>--shard</c>, because another shard may have the evidence that this one
@@ -126,9 +126,11 @@ internal static class ExploreCommand
                 result.AddError($"{strict.Name} judges a whole search: give it to 'ocf sim merge', not to a shard");
         });
 
-    private static void RefuseTwo(Command command, params Option[] options) => command.Validators.Add(result =>
-    {
-        var given = options.Where(option => result.GetResult(option) is { Implicit: false }).ToArray();
-        if (given.Length > 1) result.AddError($"{given[0].Name} and {given[1].Name} exclude each other");
-    });
+    private static void MakeMutuallyExclusive(Command command, params Option[] options) =>
+        command.Validators.Add(result =>
+        {
+            var specified = options.Where(option => result.GetResult(option) is { Implicit: false }).ToArray();
+            if (specified.Length > 1)
+                result.AddError($"{specified[0].Name} and {specified[1].Name} exclude each other");
+        });
 }

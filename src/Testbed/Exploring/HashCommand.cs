@@ -13,19 +13,19 @@ internal static class HashCommand
     public static Command Create(Terminal terminal)
     {
         var file = new Argument<string>("FILE");
-        var seeds = SeedOptions.Many();
+        var seeds = SeedOptions.CreateSeedsOption();
         var backwards = new Option<bool>("--backwards");
         var trace = new Option<bool>("--trace");
-        var jobs = NumberOption.Jobs();
+        var jobs = NumberOption.CreateJobsOption();
         var command = new Command("hash", "Print the trace hash of every run") { file, seeds, backwards, trace, jobs };
         command.Hidden = true;
         command.SetAction((parsed, stop) =>
         {
             var scenario = ScenarioFiles.Load([parsed.GetRequiredValue(file)], terminal)[0];
-            var asked = (parsed.GetValue(seeds) ?? scenario.Seeds).All();
-            if (parsed.GetValue(backwards)) asked = asked.Reverse();
-            if (parsed.GetValue(trace)) PrintEvents(scenario, asked.First(), terminal.Output);
-            else PrintHashes(scenario, asked, parsed.GetValue(jobs), terminal.Output, stop);
+            var seedsToRun = (parsed.GetValue(seeds) ?? scenario.Seeds).All();
+            if (parsed.GetValue(backwards)) seedsToRun = seedsToRun.Reverse();
+            if (parsed.GetValue(trace)) PrintEvents(scenario, seedsToRun.First(), terminal.Output);
+            else PrintHashes(scenario, seedsToRun, parsed.GetValue(jobs), terminal.Output, stop);
             return Task.FromResult(ExitCode.Success);
         });
         return command;
@@ -34,9 +34,10 @@ internal static class HashCommand
     private static void PrintHashes(
         Scenario scenario, IEnumerable<ulong> seeds, int jobs, TextWriter writer, CancellationToken stop)
     {
-        OrderedWork<ulong, string>.Run(seeds, Line, Print, jobs, stop);
+        OrderedWork<ulong, string>.Run(seeds, RunAndFormatHash, Print, jobs, stop);
 
-        string Line(ulong seed) => $"{seed} {SimulatedRun.Hash(ScenarioRunner.Run(scenario, seed).TraceHash)}";
+        string RunAndFormatHash(ulong seed) =>
+            $"{seed} {SimulatedRun.FormatHash(ScenarioRunner.Run(scenario, seed).TraceHash)}";
 
         // Flush each line, because the parent process reads them to show progress.
         void Print(string line)
@@ -48,7 +49,7 @@ internal static class HashCommand
 
     private static void PrintEvents(Scenario scenario, ulong seed, TextWriter writer)
     {
-        ScenarioRunner.Run(scenario, seed, RunOptions.Default with { Window = new WrittenTrace(writer) });
+        ScenarioRunner.Run(scenario, seed, RunOptions.Default with { Window = new StreamingTraceWriter(writer) });
         writer.Flush();
     }
 }

@@ -21,11 +21,11 @@ internal sealed record SearchOptions(
     string Strategy, TimeSpan Slot, int Depth, TimeSpan? From, TimeSpan Span, int Orders)
 {
     public const string Random = "random";
-    private const string Priorities = "pct";
+    private const string Pct = "pct";
     private const string DepthFirst = "dfs";
     private const string Coyote = "coyote";
 
-    private const int MostOrders = 10_000_000;
+    private const int MaxOrders = 10_000_000;
     private const int DefaultIterations = 100;
 
     private static readonly TimeSpan DefaultSpan = TimeSpan.FromMilliseconds(20);
@@ -38,7 +38,7 @@ internal sealed record SearchOptions(
     ];
 
     /// <summary>The default options.</summary>
-    public static SearchOptions Default => Read("");
+    public static SearchOptions Default => Parse("");
 
     /// <summary>The scheduler of the strategy <c>coyote</c>.</summary>
     public CoyoteScheduler Scheduler { get; init; }
@@ -68,7 +68,7 @@ internal sealed record SearchOptions(
         (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
 
     /// <summary>The arguments that select Coyote's scheduler, with a leading space; empty for the default.</summary>
-    private string SchedulerWords
+    private string SchedulerArguments
     {
         get
         {
@@ -88,10 +88,10 @@ internal sealed record SearchOptions(
     public override string ToString() => Strategy switch
     {
         Random => "--strategy random",
-        Priorities => $"--strategy pct --slot {TimeText.Write(Slot)} --depth {Depth}",
+        Pct => $"--strategy pct --slot {TimeText.Write(Slot)} --depth {Depth}",
         DepthFirst => $"--strategy dfs --slot {TimeText.Write(Slot)} {WindowArguments} --orders {Orders}",
-        _ => $"--strategy coyote --slot {TimeText.Write(Slot)}{SchedulerWords}"
-            + (Iterations is { } most ? $" --iterations {most}" : ""),
+        _ => $"--strategy coyote --slot {TimeText.Write(Slot)}{SchedulerArguments}"
+            + (Iterations is { } iterations ? $" --iterations {iterations}" : ""),
     };
 
     /// <summary>
@@ -103,17 +103,17 @@ internal sealed record SearchOptions(
     /// <summary>
     /// Returns the number of seeds needed for a number of runs. A depth-first search counts one run per seed.
     /// </summary>
-    public int SeedsFor(int runs) => Strategy == Coyote && !IsExhaustive ? (runs - 1) / RunsPerSeed + 1 : runs;
+    public int CountSeedsFor(int runs) => Strategy == Coyote && !IsExhaustive ? (runs - 1) / RunsPerSeed + 1 : runs;
 
     /// <summary>Returns the command line that makes the runs of one seed again.</summary>
-    public string Repeat(string file, ulong seed) => IsRandom
+    public string GetReproduceCommand(string file, ulong seed) => IsRandom
         ? new CommandText("sim run", file).RepeatSeed(seed)
         : $"{new CommandText("sim explore", file).RepeatSeed(seed)} {this}";
 
-    public ISearchStrategy For(Scenario scenario) => Strategy switch
+    public ISearchStrategy CreateStrategy(Scenario scenario) => Strategy switch
     {
         Random => new RandomSearch(),
-        Priorities => new PrioritySearch(scenario, Slot, Depth),
+        Pct => new PrioritySearch(scenario, Slot, Depth),
         DepthFirst => new DepthFirstSearch(Slot, From ?? TimeSpan.Zero, Span, Orders)
         {
             BeginsAtFirstFault = From is null,
@@ -131,17 +131,17 @@ internal sealed record SearchOptions(
 
     /// <summary>Parses options in the command-line form in which a trace stores them.</summary>
     /// <exception cref="FormatException">This program has no such search.</exception>
-    public static SearchOptions Read(string words)
+    public static SearchOptions Parse(string arguments)
     {
         var command = new Command("search");
-        var read = AddTo(command);
-        var parsed = command.Parse(words);
+        var read = AddOptionsTo(command);
+        var parsed = command.Parse(arguments);
         if (parsed.Errors.Count > 0) throw new FormatException(parsed.Errors[0].Message);
         return read(parsed);
     }
 
     /// <summary>Adds the options to a command, and returns a function that reads their values.</summary>
-    public static Func<ParseResult, SearchOptions> AddTo(Command command)
+    public static Func<ParseResult, SearchOptions> AddOptionsTo(Command command)
     {
         var strategy = new Option<string>("--strategy")
         {
@@ -150,19 +150,20 @@ internal sealed record SearchOptions(
             HelpName = "random|pct|dfs|coyote",
             DefaultValueFactory = _ => Random,
         };
-        strategy.AcceptOnlyFromAmong(Random, Priorities, DepthFirst, Coyote);
-        var slot = Time("--slot", "What a node gets within so long comes in any order, not for random (default: 5ms)");
+        strategy.AcceptOnlyFromAmong(Random, Pct, DepthFirst, Coyote);
+        var slot = CreateTimeOption(
+            "--slot", "What a node gets within so long comes in any order, not for random (default: 5ms)");
         var depth = NumberOption.Create(
             "--depth",
             "N",
             "pct: how many inputs must come in one certain order; coyote: the scheduler's bound",
             defaultValue: 3,
-            most: 100);
-        var from = Time("--from", "dfs: try orders from this virtual time on (default: the first fault)");
-        var span = Time(
+            max: 100);
+        var from = CreateTimeOption("--from", "dfs: try orders from this virtual time on (default: the first fault)");
+        var span = CreateTimeOption(
             "--span", "dfs: try them for so long; without --from, counted from the first race (default: 20ms)");
         var orders = NumberOption.Create(
-            "--orders", "N", "dfs: orders tried for a seed at most", defaultValue: 10_000, most: MostOrders);
+            "--orders", "N", "dfs: orders tried for a seed at most", defaultValue: 10_000, max: MaxOrders);
         var scheduler = new Option<string>("--scheduler")
         {
             Description = "coyote: random, probabilistic, prioritization, delay-bounding, portfolio (these four in "
@@ -171,16 +172,16 @@ internal sealed record SearchOptions(
             DefaultValueFactory = _ => Schedulers[0].Word,
         };
         scheduler.AcceptOnlyFromAmong([.. Schedulers.Select(each => each.Word)]);
-        var iterations = NumberOption.Optional(
-            "--iterations", "N", $"coyote: runs of a seed at most (default: {DefaultIterations})", most: MostOrders);
+        var iterations = NumberOption.CreateOptional(
+            "--iterations", "N", $"coyote: runs of a seed at most (default: {DefaultIterations})", max: MaxOrders);
         foreach (var option in new Option[] { strategy, slot, depth, from, span, orders, scheduler, iterations })
             command.Options.Add(option);
         command.Validators.Add(result =>
         {
-            Option[] ofCoyote = [scheduler, iterations];
-            var given = Array.Find(ofCoyote, each => result.GetResult(each) is { Implicit: false });
-            if (given is not null && result.GetResult(strategy)?.Tokens is not [{ Value: Coyote }])
-                result.AddError($"{given.Name} needs --strategy coyote");
+            Option[] coyoteOptions = [scheduler, iterations];
+            var specified = Array.Find(coyoteOptions, each => result.GetResult(each) is { Implicit: false });
+            if (specified is not null && result.GetResult(strategy)?.Tokens is not [{ Value: Coyote }])
+                result.AddError($"{specified.Name} needs --strategy coyote");
         });
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,
@@ -192,15 +193,15 @@ internal sealed record SearchOptions(
         };
     }
 
-    public static Option<TimeSpan?> Time(string name, string description) => new(name)
+    public static Option<TimeSpan?> CreateTimeOption(string name, string description) => new(name)
     {
         Description = description,
         HelpName = "TIME",
         CustomParser = result =>
         {
-            var wrong = TimeText.Read(result.Tokens[0].Value, out var span);
-            if (wrong is null && name == "--slot" && span <= TimeSpan.Zero) wrong = "a slot has a length, such as 5ms";
-            if (wrong is not null) result.AddError($"{name}: {wrong}");
+            var error = TimeText.Read(result.Tokens[0].Value, out var span);
+            if (error is null && name == "--slot" && span <= TimeSpan.Zero) error = "a slot has a length, such as 5ms";
+            if (error is not null) result.AddError($"{name}: {error}");
             return span;
         },
     };

@@ -6,11 +6,11 @@ namespace Ocf.Cli;
 /// <summary>One machine's part of a campaign: every N-th seed, beginning with the I-th.</summary>
 internal sealed record Shard(int Index, int Count)
 {
-    private const int Max = 100_000;
+    private const int MaxShards = 100_000;
 
     public static Shard Whole { get; } = new(Index: 1, Count: 1);
 
-    public static Option<Shard> Option() => new("--shard")
+    public static Option<Shard> CreateOption() => new("--shard")
     {
         Description = "Take part I of N of the seeds; the results are put together by 'ocf sim merge'",
         HelpName = "I/N",
@@ -27,18 +27,19 @@ internal sealed record Shard(int Index, int Count)
     public static Shard? Parse(string text)
     {
         var parts = text.Split('/');
-        if (parts.Length != 2 || Number(parts[0]) is not { } index || Number(parts[1]) is not { } count) return null;
-        return index >= 1 && index <= count && count <= Max ? new Shard(index, count) : null;
+        if (parts.Length != 2 || ParseNumber(parts[0]) is not { } index || ParseNumber(parts[1]) is not { } count)
+            return null;
+        return index >= 1 && index <= count && count <= MaxShards ? new Shard(index, count) : null;
     }
 
-    public IEnumerable<T> Of<T>(IEnumerable<T> all) =>
-        Count == 1 ? all : all.Where((_, place) => place % Count == Index - 1);
+    public IEnumerable<T> SelectItems<T>(IEnumerable<T> all) =>
+        Count == 1 ? all : all.Where((_, position) => position % Count == Index - 1);
 
     /// <summary>Returns how many seeds belong to this shard, out of the given total.</summary>
-    public long CountOf(ulong seeds) => (long)((seeds + (ulong)(Count - Index)) / (ulong)Count);
+    public long CountSeeds(ulong seeds) => (long)((seeds + (ulong)(Count - Index)) / (ulong)Count);
 
     public override string ToString() => $"{Index}/{Count}";
 
-    private static int? Number(string text) =>
+    private static int? ParseNumber(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -23,23 +23,23 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public RemarkTally Remarks { get; } = new();
 
-    public IReadOnlyList<ReportedRemark> ReportedRemarks => Remarks.Reported(Runs);
+    public IReadOnlyList<ReportedRemark> ReportedRemarks => Remarks.GetReportable(Runs);
 
     public int BrokenLimits => Limits.Count(limit => limit.Counts.IsBroken);
 
     public long Seeds { get; private set; }
 
     /// <summary>The number of seeds for which the search tried every order within its bounds.</summary>
-    public long Exhausted { get; private set; }
+    public long ExhaustedSeeds { get; private set; }
 
     /// <summary>
     /// The number of seeds whose depth-first search met no choice point. The single run of such a seed shows no more
     /// than an ordinary run.
     /// </summary>
-    public long WithoutChoice { get; set; }
+    public long SeedsWithoutChoice { get; set; }
 
     /// <summary>The largest number of choice points in one run.</summary>
-    public long ChoicePoints { get; set; }
+    public long MaxChoicePoints { get; set; }
 
     public long Runs { get; private set; }
 
@@ -63,10 +63,10 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     public ulong Hash { get; private set; }
 
     /// <summary>Adds the result of one run.</summary>
-    /// <param name="repeat">The command that reproduces the run.</param>
+    /// <param name="reproduceCommand">The command that reproduces the run.</param>
     /// <param name="index">The zero-based index of the run among those of its seed.</param>
     /// <param name="trace">The run's choices, if they are to be kept should it fail.</param>
-    public void Add(ulong seed, long index, RunResult run, string repeat, RunTrace? trace = null)
+    public void Add(ulong seed, long index, RunResult run, string reproduceCommand, RunTrace? trace = null)
     {
         Runs++;
         Events += run.Events;
@@ -74,57 +74,58 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Hash = unchecked(Hash + StableHash.Mix(StableHash.Mix(seed, (ulong)index), run.TraceHash));
         Groups.Add(run);
         Remarks.Add(seed, run.Verdict, run.Remarks);
-        var outcome = SimulatedRun.Claims(run);
-        Excused.Add(outcome.Select(claim => claim.Invariant));
+        var claims = SimulatedRun.ToClaimOutcomes(run);
+        Excused.Add(claims.Select(claim => claim.Invariant));
         if (run.Bug != "") Bugs++;
         else if (run.Verdict == Verdict.Failed) Failed++;
         else if (run.Verdict == Verdict.Undecided) Undecided++;
-        foreach (var claim in outcome)
+        foreach (var claim in claims)
         {
             var failure = new FoundFailure(
-                seed, index, JsonText.Seconds(claim.At), claim.Failure?.ToString().ToLowerInvariant() ?? "",
-                claim.Explanation, repeat)
+                seed, index, JsonText.ToSeconds(claim.At), claim.Failure?.ToString().ToLowerInvariant() ?? "",
+                claim.Explanation, reproduceCommand)
             {
                 Trace = trace,
                 Status = claim.Status,
             };
-            var sum = ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line);
-            sum.Add(claim.Verdict, claim.Seen, failure);
-            sum.Judgements.Add(seed, claim.Invariant);
+            var claimTally = GetOrAddClaim(claim.Id, claim.Kind, claim.Text, claim.Line);
+            claimTally.Add(claim.Verdict, claim.Seen, failure);
+            claimTally.Judgements.Add(seed, claim.Invariant);
         }
 
         // A bug of Ocf itself is listed as the failure of a pseudo-claim.
         if (run.Bug == "") return;
         var bug = new FoundFailure(
-            seed, index, JsonText.Seconds(run.VirtualTime), Kind: "", run.Bug.Split('\n')[0], repeat)
+            seed, index, JsonText.ToSeconds(run.VirtualTime), Kind: "", run.Bug.Split('\n')[0], reproduceCommand)
         {
             Trace = trace,
         };
-        ClaimFor(ClaimTally.Bug, ClaimTally.Bug, "Ocf itself goes on", line: 0).Add(Verdict.Failed, seen: true, bug);
+        GetOrAddClaim(ClaimTally.Bug, ClaimTally.Bug, "Ocf itself goes on", line: 0)
+            .Add(Verdict.Failed, seen: true, bug);
     }
 
     /// <summary>Records that the search has finished the single seed of this tally.</summary>
     public void EndSeed(bool exhausted)
     {
         Seeds++;
-        if (exhausted && ChoicePoints == 0) WithoutChoice++;
-        else if (exhausted) Exhausted++;
+        if (exhausted && MaxChoicePoints == 0) SeedsWithoutChoice++;
+        else if (exhausted) ExhaustedSeeds++;
     }
 
     public void Add(Tally other)
     {
         AddCounts(
-            other.Seeds, other.Exhausted, other.Runs, other.Failed, other.Undecided, other.Bugs, other.Events,
+            other.Seeds, other.ExhaustedSeeds, other.Runs, other.Failed, other.Undecided, other.Bugs, other.Events,
             other.VirtualTime, other.Hash);
         foreach (var claim in other.Claims)
         {
-            var sum = ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line);
-            sum.Add(claim.Failed, claim.Undecided, claim.Seen, claim.Failures);
-            sum.Judgements.Add(claim.Judgements);
+            var claimTally = GetOrAddClaim(claim.Id, claim.Kind, claim.Text, claim.Line);
+            claimTally.Add(claim.Failed, claim.Undecided, claim.Seen, claim.Failures);
+            claimTally.Judgements.Add(claim.Judgements);
         }
 
-        WithoutChoice += other.WithoutChoice;
-        ChoicePoints = Math.Max(ChoicePoints, other.ChoicePoints);
+        SeedsWithoutChoice += other.SeedsWithoutChoice;
+        MaxChoicePoints = Math.Max(MaxChoicePoints, other.MaxChoicePoints);
         AddLimits(other.Limits);
         Groups.Add(other.Groups);
         Excused.Add(other.Excused);
@@ -137,17 +138,17 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <param name="limits">In the order of the scenario file.</param>
     public void AddLimits(IEnumerable<(LimitTally Counts, string Repeat)> limits)
     {
-        foreach (var (i, (counts, repeat)) in limits.Index())
+        foreach (var (i, (counts, reproduceCommand)) in limits.Index())
         {
             if (i == Limits.Count)
             {
-                Limits.Add((counts, repeat));
+                Limits.Add((counts, reproduceCommand));
                 continue;
             }
 
             var sum = Limits[i].Counts.Plus(counts);
             var hasWorstSeed = counts.Count > 0 && sum.WorstSeed == counts.WorstSeed;
-            Limits[i] = (sum, hasWorstSeed ? repeat : Limits[i].Repeat);
+            Limits[i] = (sum, hasWorstSeed ? reproduceCommand : Limits[i].Repeat);
         }
     }
 
@@ -156,7 +157,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         TimeSpan virtualTime, ulong hash)
     {
         Seeds += seeds;
-        Exhausted += exhausted;
+        ExhaustedSeeds += exhausted;
         Runs += runs;
         Failed += failed;
         Undecided += undecided;
@@ -169,7 +170,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>
     /// Finds or adds the tally of a claim. The entry for bugs always stays last, no matter when the first bug is found.
     /// </summary>
-    public ClaimTally ClaimFor(string id, string kind, string text, int line)
+    public ClaimTally GetOrAddClaim(string id, string kind, string text, int line)
     {
         foreach (var claim in Claims)
             if (claim.Id == id)

@@ -1,10 +1,10 @@
 namespace Ocf.Cli;
 
 /// <summary>The measured timing of one failover.</summary>
-/// <param name="Ends">
+/// <param name="PhaseEnds">
 /// For each of <see cref="Phases"/>, the time from the node's death to the end of that phase.
 /// </param>
-internal sealed record Failover(IReadOnlyList<TimeSpan> Ends)
+internal sealed record Failover(IReadOnlyList<TimeSpan> PhaseEnds)
 {
     /// <summary>The name of each phase, and the event that ends it.</summary>
     public static IReadOnlyList<(string Name, string End)> Phases { get; } =
@@ -17,8 +17,8 @@ internal sealed record Failover(IReadOnlyList<TimeSpan> Ends)
         ("start", "the resource runs"),
     ];
 
-    public TimeSpan Total => Ends[^1];
+    public TimeSpan Total => PhaseEnds[^1];
 
     /// <summary>How long a phase took.</summary>
-    public TimeSpan Took(int phase) => phase == 0 ? Ends[0] : Ends[phase] - Ends[phase - 1];
+    public TimeSpan GetDuration(int phase) => phase == 0 ? PhaseEnds[0] : PhaseEnds[phase] - PhaseEnds[phase - 1];
 }

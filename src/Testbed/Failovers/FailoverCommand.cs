@@ -9,7 +9,7 @@ internal static class FailoverCommand
     public static Command Create(Terminal terminal)
     {
         var times = NumberOption.Create("--times", "N", "How often a node dies", defaultValue: 100);
-        var target = new Option<string>("--to")
+        var outputFolder = new Option<string>("--to")
         {
             Description = "Where failover.csv, failover.md and failover.png go",
             HelpName = "DIR",
@@ -18,35 +18,39 @@ internal static class FailoverCommand
         var inside = new Option<string?>("--inside") { Description = "The folder of this lab", Hidden = true };
         var command = new Command("failover", "Measure the phases of a failover on real nodes")
         {
-            times, target, inside,
+            times, outputFolder, inside,
         };
         command.SetAction(async parsed =>
         {
-            var folder = Path.GetFullPath(parsed.GetValue(target) ?? ".");
+            var folder = Path.GetFullPath(parsed.GetValue(outputFolder) ?? ".");
             // The command runs twice: it launches itself with --inside in a lab's namespaces, and measures there.
-            if (parsed.GetValue(inside) is { } lab) return Measure(parsed.GetValue(times), lab, folder, terminal);
-            if (LabLauncher.Missing() is { } missing) throw new CommandFailure(ExitCode.Unavailable, missing);
-            if (!BenchPlot.HasFonts) throw new CommandFailure(ExitCode.Unavailable, Plots.NoFonts);
+            if (parsed.GetValue(inside) is { } labFolder)
+                return Measure(parsed.GetValue(times), labFolder, folder, terminal);
+            if (LabLauncher.Missing() is { } missingPrerequisite)
+                throw new CommandFailure(ExitCode.Unavailable, missingPrerequisite);
+            if (!BenchPlot.HasFonts) throw new CommandFailure(ExitCode.Unavailable, Plots.NoFontsWarning);
             return await LabLauncher.RunAsync(
                 ["real", "failover", "--times", $"{parsed.GetValue(times)}", "--to", folder, "--inside"]);
         });
         return command;
     }
 
-    private static int Measure(int times, string lab, string folder, Terminal terminal)
+    private static int Measure(int times, string labFolder, string folder, Terminal terminal)
     {
         IReadOnlyList<Failover> failovers;
-        using (var progress = new ProgressLine(terminal, times)) failovers = FailoverLab.Run(times, lab, progress);
+        using (var progress = new ProgressLine(terminal, times))
+            failovers = FailoverLab.Run(times, labFolder, progress);
         if (failovers.Count < times)
-            terminal.Error.WriteLine($"only {failovers.Count} of {Words.Count(times, "failover")} came to their end");
+            terminal.Error
+                .WriteLine($"only {failovers.Count} of {HumanFormat.Count(times, "failover")} came to their end");
         if (failovers.Count == 0) return ExitCode.ClaimFailed;
-        Write(failovers, folder);
+        WriteReports(failovers, folder);
         FailoverReport.WriteTable(failovers, terminal.Output);
         terminal.Error.WriteLine($"wrote failover.csv, failover.md and failover.png to {folder}");
         return failovers.Count == times ? ExitCode.Success : ExitCode.ClaimFailed;
     }
 
-    private static void Write(IReadOnlyList<Failover> failovers, string folder)
+    private static void WriteReports(IReadOnlyList<Failover> failovers, string folder)
     {
         try
         {

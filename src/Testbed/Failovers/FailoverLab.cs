@@ -15,7 +15,7 @@ internal sealed class FailoverLab
     private FailoverLab(int times, ProgressLine progress)
     {
         _progress = progress;
-        var text = EmbeddedScenario.Text("Failovers.failover.yaml").Replace("TIMES", $"{times}");
+        var text = EmbeddedScenario.ReadText("Failovers.failover.yaml").Replace("TIMES", $"{times}");
         _scenario = EmbeddedScenario.Parse(text, "failover");
     }
 
@@ -24,7 +24,7 @@ internal sealed class FailoverLab
     public static IReadOnlyList<Failover> Run(int times, string folder, ProgressLine progress)
     {
         var lab = new FailoverLab(times, progress);
-        LabRun.Run(lab._scenario, seed: 1, folder, lab.Receive, LogFormat.Json);
+        LabRun.Run(lab._scenario, seed: 1, folder, lab.OnKeyEvent, LogFormat.Json);
         var logs = Directory.EnumerateFiles(Path.Combine(folder, "nodes"), "log", SearchOption.AllDirectories);
         var log = new FailoverLog(logs.SelectMany(File.ReadLines));
         // Each failover is looked for in the logs between one death and the next.
@@ -36,9 +36,9 @@ internal sealed class FailoverLab
     /// Records when a daemon dies. A killed process is reported again when the lab reaps it, so only the first report
     /// counts.
     /// </summary>
-    private void Receive(KeyEvent change)
+    private void OnKeyEvent(KeyEvent keyEvent)
     {
-        if (change is not { What: DaemonChanged changed, Node: { } node }) return;
+        if (keyEvent is not { What: DaemonChanged changed, Node: { } node }) return;
         if (!changed.IsRunning && !_isDead)
         {
             _deaths.Add((_scenario.Cluster.NameOf(node), DateTimeOffset.UtcNow));

@@ -19,25 +19,26 @@ internal sealed class FailoverLog
 
     /// <summary>Finds the failover after the death of a node. Returns null if the logs lack a phase of it.</summary>
     /// <param name="until">When the next node died.</param>
-    public Failover? Find(string node, DateTimeOffset died, DateTimeOffset until)
+    public Failover? Find(string node, DateTimeOffset diedAt, DateTimeOffset until)
     {
-        Line[] lines = [.. _lines.Where(line => line.At >= died && line.At < until)];
-        var missed = First(LogEvent.ContactLost, namesNode: true);
-        var view = First(LogEvent.ViewInstalled, namesNode: false);
-        var order = First(LogEvent.FenceBegun, namesNode: true);
-        var off = First(LogEvent.FenceConfirmed, namesNode: true);
-        var start = Array.Find(lines, line => line.Fact.Event == LogEvent.ResourceStarted);
-        if (missed is null || view is null) return null;
-        if (order is null || off is null || start is null) return null;
-        var orderedAt = start.At - start.Fact.Took;
+        Line[] lines = [.. _lines.Where(line => line.At >= diedAt && line.At < until)];
+        var contactLost = FindFirst(LogEvent.ContactLost, namesNode: true);
+        var viewInstalled = FindFirst(LogEvent.ViewInstalled, namesNode: false);
+        var fenceBegun = FindFirst(LogEvent.FenceBegun, namesNode: true);
+        var fenceConfirmed = FindFirst(LogEvent.FenceConfirmed, namesNode: true);
+        var resourceStarted = Array.Find(lines, line => line.Fact.Event == LogEvent.ResourceStarted);
+        if (contactLost is null || viewInstalled is null) return null;
+        if (fenceBegun is null || fenceConfirmed is null || resourceStarted is null) return null;
+        var agentCalledAt = resourceStarted.At - resourceStarted.Fact.Took;
         // The agent's duration is measured by another clock, so the call can seem to precede the confirmation.
-        if (orderedAt < off.At) orderedAt = off.At;
+        if (agentCalledAt < fenceConfirmed.At) agentCalledAt = fenceConfirmed.At;
         return new Failover(
-            [missed.At - died, view.At - died, order.At - died, off.At - died, orderedAt - died, start.At - died]);
+            [contactLost.At - diedAt, viewInstalled.At - diedAt, fenceBegun.At - diedAt, fenceConfirmed.At - diedAt,
+                agentCalledAt - diedAt, resourceStarted.At - diedAt]);
 
         // Finds the first such event that has the dead node among its subjects, or the first that does not.
-        Line? First(LogEvent what, bool namesNode) =>
-            Array.Find(lines, line => line.Fact.Event == what && line.Fact.Subjects.Contains(node) == namesNode);
+        Line? FindFirst(LogEvent logEvent, bool namesNode) =>
+            Array.Find(lines, line => line.Fact.Event == logEvent && line.Fact.Subjects.Contains(node) == namesNode);
     }
 
     private sealed record Line(DateTimeOffset At, LogFact Fact);

@@ -16,30 +16,30 @@ internal static class FailoverPlot
     public static void Save(IReadOnlyList<Failover> failovers, string path)
     {
         var plot = new Plot();
-        var begin = 0.0;
+        var startMs = 0.0;
         var ticks = new List<Tick>();
         for (var i = 0; i < Failover.Phases.Count; i++)
         {
             var phase = i;
-            long[] sorted = [.. failovers.Select(each => each.Took(phase).Ticks).Order()];
-            var took = new TimeSpan(LimitJudge.Percentile(sorted, percentile: 50)).TotalMilliseconds;
+            long[] sorted = [.. failovers.Select(each => each.GetDuration(phase).Ticks).Order()];
+            var medianMs = new TimeSpan(LimitJudge.Percentile(sorted, percentile: 50)).TotalMilliseconds;
             var bar = plot.Add.Bar(new Bar
             {
                 Position = -phase,
-                ValueBase = begin,
-                Value = begin + took,
+                ValueBase = startMs,
+                Value = startMs + medianMs,
                 FillColor = Color.FromHex("#4477AA"),
-                Label = $"{took:F0} ms",
+                Label = $"{medianMs:F0} ms",
             });
             bar.Horizontal = true;
             ticks.Add(new Tick(-phase, Failover.Phases[phase].Name));
-            begin += took;
+            startMs += medianMs;
         }
 
         plot.Axes.Left.TickGenerator = new NumericManual([.. ticks]);
-        plot.Title($"A real failover by phase: medians of {Words.Count(failovers.Count, "failover")}");
+        plot.Title($"A real failover by phase: medians of {HumanFormat.Count(failovers.Count, "failover")}");
         plot.XLabel("milliseconds since the cluster process was killed");
-        plot.Axes.SetLimitsX(0, 1.1 * begin);
+        plot.Axes.SetLimitsX(0, 1.1 * startMs);
         plot.SavePng(path, Width, Height);
     }
 }

@@ -12,7 +12,7 @@ internal static class FailoverReport
         page.WriteLine($"""
             # A real failover by phase
 
-            Made by `ocf real failover`: medians and worst cases of {Words.Count(failovers.Count, "failover")}. On three
+            Made by `ocf real failover`: medians and worst cases of {HumanFormat.Count(failovers.Count, "failover")}. On three
             real nodes with the default timing the cluster process of the node with the only resource is killed. The
             agent and the power switch take a tenth of a second each.
 
@@ -30,24 +30,27 @@ internal static class FailoverReport
         {
             var phase = i;
             var (name, end) = Failover.Phases[phase];
-            WriteRow(name, end, failovers.Select(each => each.Took(phase)), writer);
+            WriteRow(name, end, failovers.Select(each => each.GetDuration(phase)), writer);
         }
 
         WriteRow("all", end: "", failovers.Select(each => each.Total), writer);
     }
 
     public static void WriteCsv(IEnumerable<Failover> failovers, TextWriter writer) => CsvTable.Write(
-        [.. Failover.Phases.Select(phase => $"{phase.Name}_ms"), "total_ms"], failovers.Select(CellsOf), writer);
+        [.. Failover.Phases.Select(phase => $"{phase.Name}_ms"), "total_ms"], failovers.Select(FormatCsvRow), writer);
 
-    private static string[] CellsOf(Failover failover) =>
-        [.. Failover.Phases.Select((_, phase) => Milliseconds(failover.Took(phase))), Milliseconds(failover.Total)];
+    private static string[] FormatCsvRow(Failover failover) =>
+        [.. Failover.Phases.Select((_, phase) => FormatMilliseconds(failover.GetDuration(phase))),
+            FormatMilliseconds(failover.Total)];
 
     private static void WriteRow(string name, string end, IEnumerable<TimeSpan> spans, TextWriter writer)
     {
         long[] sorted = [.. spans.Select(span => span.Ticks).Order()];
-        string Cell(int percentile) => Words.Span(new TimeSpan(LimitJudge.Percentile(sorted, percentile)));
-        writer.WriteLine($"| {name} | {end} | {Cell(50)} | {Cell(99)} | {Cell(100)} |");
+        string FormatPercentile(int percentile) =>
+            HumanFormat.Duration(new TimeSpan(LimitJudge.Percentile(sorted, percentile)));
+        writer.WriteLine(
+            $"| {name} | {end} | {FormatPercentile(50)} | {FormatPercentile(99)} | {FormatPercentile(100)} |");
     }
 
-    private static string Milliseconds(TimeSpan span) => CsvTable.Cell(span.TotalMilliseconds, "F0");
+    private static string FormatMilliseconds(TimeSpan span) => CsvTable.Cell(span.TotalMilliseconds, "F0");
 }

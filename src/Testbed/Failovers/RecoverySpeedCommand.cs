@@ -29,19 +29,19 @@ internal static class RecoverySpeedCommand
             await cluster.StartAsync(stop);
             var moves = new List<TimeSpan>();
             var restarts = new List<TimeSpan>();
-            for (var i = 0; i < count; i++) moves.Add(await cluster.MoveAsync(stop));
-            for (var i = 0; i < count; i++) restarts.Add(await cluster.FailAsync(stop));
+            for (var i = 0; i < count; i++) moves.Add(await cluster.MeasureMoveAsync(stop));
+            for (var i = 0; i < count; i++) restarts.Add(await cluster.MeasureRestartAsync(stop));
             var table = $"""
                 | beyond the agents' own time | p50 | p99 | max |
                 |---|---|---|---|
-                {Row("a planned move", moves)}
-                {Row("a restart after a failure, beyond one monitor interval too", restarts)}
+                {FormatRow("a planned move", moves)}
+                {FormatRow("a restart after a failure, beyond one monitor interval too", restarts)}
                 """;
             terminal.Output.WriteLine(table);
             TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "moves.md"), page => page.WriteLine($"""
                 # What a move and a restart cost
 
-                Made by `ocf real moves`: {Words.Count(count, "move")} and as many failures of one resource. Three real
+                Made by `ocf real moves`: {HumanFormat.Count(count, "move")} and as many failures of one resource. Three real
                 nodes and their agents share one core and one disk. The agent notes when it begins and ends, so the
                 time to start its shell counts against the cluster. A move lasts from the call of a program until the
                 resource runs on the next node. A failure counts from the end of the last good monitor, which is the
@@ -53,10 +53,11 @@ internal static class RecoverySpeedCommand
         return command;
     }
 
-    private static string Row(string name, List<TimeSpan> spans)
+    private static string FormatRow(string name, List<TimeSpan> spans)
     {
         long[] sorted = [.. spans.Select(span => span.Ticks).Order()];
-        string Cell(int percentile) => Words.Span(new TimeSpan(LimitJudge.Percentile(sorted, percentile)));
-        return $"| {name} | {Cell(50)} | {Cell(99)} | {Cell(100)} |";
+        string FormatPercentile(int percentile) =>
+            HumanFormat.Duration(new TimeSpan(LimitJudge.Percentile(sorted, percentile)));
+        return $"| {name} | {FormatPercentile(50)} | {FormatPercentile(99)} | {FormatPercentile(100)} |";
     }
 }

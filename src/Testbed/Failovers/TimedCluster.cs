@@ -10,19 +10,19 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class TimedCluster : IDisposable
 {
-    private const int Nodes = 3;
+    private const int NodeCount = 3;
 
     /// <summary>The exit code with which the agent's monitor reports that the resource is not running.</summary>
     private const string NotRunningCode = "7";
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MonitorInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-moves-");
     private readonly List<PinnedProcess> _nodes = [];
-    private int _turn;
+    private int _operationCount;
 
-    private string Agent => $"""
+    private string AgentScript => $"""
         #!/bin/bash
         began=$EPOCHREALTIME node=$OCF_RESKEY_CRM_meta_on_node code=0
         cd '{_folder.FullName}'
@@ -40,47 +40,48 @@ internal sealed class TimedCluster : IDisposable
     public async Task StartAsync(CancellationToken stop)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
-        ClusterKey.Create(At("key"));
-        Directory.CreateDirectory(At("resource.d/lab"));
-        await File.WriteAllTextAsync(At("resource.d/lab/timed"), Agent, stop);
-        File.SetUnixFileMode(At("resource.d/lab/timed"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        await File.WriteAllTextAsync(At("actions"), "", stop);
-        var members = Enumerable.Range(1, Nodes).Select(i => $"n{i}: {{address: 127.64.0.{i}}}");
-        await File.WriteAllTextAsync(At("cluster.yaml"), $$"""
+        ClusterKey.Create(GetPath("key"));
+        Directory.CreateDirectory(GetPath("resource.d/lab"));
+        await File.WriteAllTextAsync(GetPath("resource.d/lab/timed"), AgentScript, stop);
+        File.SetUnixFileMode(GetPath("resource.d/lab/timed"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        await File.WriteAllTextAsync(GetPath("actions"), "", stop);
+        var members = Enumerable.Range(1, NodeCount).Select(i => $"n{i}: {{address: 127.64.0.{i}}}");
+        await File.WriteAllTextAsync(GetPath("cluster.yaml"), $$"""
             name: moves
             key-file: key
             nodes: { {{string.Join(", ", members)}} }
             properties: {fencing-enabled: false, resource-stickiness: 100}
-            resources: [{id: app, agent: "ocf:lab:timed", monitor: {{Interval.Milliseconds}}ms}]
+            resources: [{id: app, agent: "ocf:lab:timed", monitor: {{MonitorInterval.Milliseconds}}ms}]
             """, stop);
-        for (var i = 1; i <= Nodes; i++)
+        for (var i = 1; i <= NodeCount; i++)
             _nodes.Add(new PinnedProcess(
-                At($"s{i}"), "node", "run", "--config", At("cluster.yaml"), "--node", $"n{i}", "--data", At($"d{i}"),
-                "--socket", At($"s{i}"), "--agents", _folder.FullName, "--no-realtime"));
+                GetPath($"s{i}"), "node", "run", "--config", GetPath("cluster.yaml"), "--node", $"n{i}", "--data",
+                GetPath($"d{i}"),
+                "--socket", GetPath($"s{i}"), "--agents", _folder.FullName, "--no-realtime"));
         // Wait until the resource has started, and the agent has been called on every node.
-        await UntilAsync(all => all.Any(each => each.Action == "start"), stop);
-        await UntilAsync(all => all.DistinctBy(each => each.Node).Count() == Nodes, stop);
+        await PollLogAsync(calls => calls.Any(each => each.Action == "start"), stop);
+        await PollLogAsync(calls => calls.DistinctBy(each => each.Node).Count() == NodeCount, stop);
         await Task.Delay(TimeSpan.FromSeconds(2), stop);
         // Warm up, because the first use of the code takes longer.
-        for (var i = 0; i < Nodes; i++) await MoveAsync(stop);
+        for (var i = 0; i < NodeCount; i++) await MeasureMoveAsync(stop);
     }
 
     /// <summary>Moves the resource to the next node. The nodes take turns in issuing the command.</summary>
     /// <returns>How long that took beyond the time of the agent.</returns>
-    public async Task<TimeSpan> MoveAsync(CancellationToken stop)
+    public async Task<TimeSpan> MeasureMoveAsync(CancellationToken stop)
     {
-        var currentNode = Read().Last(each => each.Action == "start").Node;
+        var currentNode = ReadAgentLog().Last(each => each.Action == "start").Node;
         var currentNumber = currentNode[^1] - '0';
-        var target = $"n{currentNumber % Nodes + 1}";
+        var target = $"n{currentNumber % NodeCount + 1}";
         // One node issues a full round of moves, and then the next node takes over.
-        var issuerNumber = _turn / Nodes % Nodes + 1;
-        _turn++;
-        var orders = new Cluster(At($"s{issuerNumber}")).Orders;
+        var issuerNumber = _operationCount / NodeCount % NodeCount + 1;
+        _operationCount++;
+        var orders = new Cluster(GetPath($"s{issuerNumber}")).Orders;
         // Begin at a random point of the monitor interval.
-        await Task.Delay(Interval * (1 + Random.Shared.NextDouble()), stop);
+        await Task.Delay(MonitorInterval * (1 + Random.Shared.NextDouble()), stop);
         var began = DateTime.UtcNow;
         await orders.MoveAsync("app", target, stop);
-        return await UntilStartedAsync(began, stop);
+        return await MeasureOverheadUntilStartAsync(began, stop);
     }
 
     /// <summary>
@@ -88,19 +89,20 @@ internal sealed class TimedCluster : IDisposable
     /// resource is moved to another node from time to time.
     /// </summary>
     /// <returns>How long the restart took beyond one interval and the time of the agent.</returns>
-    public async Task<TimeSpan> FailAsync(CancellationToken stop)
+    public async Task<TimeSpan> MeasureRestartAsync(CancellationToken stop)
     {
-        var isMoveDue = _turn % 10 == 0;
-        _turn++;
-        if (isMoveDue) await MoveAsync(stop);
-        var actionsUntilMonitor = await UntilAsync(all => all[^1].Action == "monitor", stop);
+        var isMoveDue = _operationCount % 10 == 0;
+        _operationCount++;
+        if (isMoveDue) await MeasureMoveAsync(stop);
+        var actionsUntilMonitor = await PollLogAsync(calls => calls[^1].Action == "monitor", stop);
         var node = actionsUntilMonitor[^1].Node;
-        var failed = DateTime.UtcNow;
-        await File.WriteAllTextAsync(At($"{node}.state"), "", stop);
-        var actions = await UntilAsync(all => all.Any(each => each.Action == "start" && each.Began > failed), stop);
-        var noticed = Array.FindLastIndex(actions, each => each.Code == NotRunningCode);
-        var lastGoodMonitor = actions[noticed - 1];
-        return await UntilStartedAsync(lastGoodMonitor.Ended, stop) - Interval;
+        var failedAt = DateTime.UtcNow;
+        await File.WriteAllTextAsync(GetPath($"{node}.state"), "", stop);
+        var actions =
+            await PollLogAsync(calls => calls.Any(each => each.Action == "start" && each.Began > failedAt), stop);
+        var failedMonitorIndex = Array.FindLastIndex(actions, each => each.Code == NotRunningCode);
+        var lastGoodMonitor = actions[failedMonitorIndex - 1];
+        return await MeasureOverheadUntilStartAsync(lastGoodMonitor.Ended, stop) - MonitorInterval;
     }
 
     public void Dispose()
@@ -109,17 +111,17 @@ internal sealed class TimedCluster : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    private string At(string name) => Path.Combine(_folder.FullName, name);
+    private string GetPath(string name) => Path.Combine(_folder.FullName, name);
 
     /// <summary>
     /// Waits for the next start, and returns the time from <c>since</c> to its end, minus the time during which an
     /// agent ran.
     /// </summary>
-    private async Task<TimeSpan> UntilStartedAsync(DateTime since, CancellationToken stop)
+    private async Task<TimeSpan> MeasureOverheadUntilStartAsync(DateTime since, CancellationToken stop)
     {
-        bool IsNext(Run run) => run.Action == "start" && run.Began > since;
-        var actions = await UntilAsync(all => all.Any(IsNext), stop);
-        var end = actions.First(IsNext).Ended;
+        bool IsNextStart(Run run) => run.Action == "start" && run.Began > since;
+        var actions = await PollLogAsync(calls => calls.Any(IsNextStart), stop);
+        var end = actions.First(IsNextStart).Ended;
         var overhead = end - since;
         foreach (var call in actions.Where(each => each.Ended > since && each.Ended <= end))
         {
@@ -131,27 +133,27 @@ internal sealed class TimedCluster : IDisposable
     }
 
     /// <summary>Polls the agent's log until its calls satisfy a condition, and returns them.</summary>
-    private async Task<Run[]> UntilAsync(Func<Run[], bool> holds, CancellationToken stop)
+    private async Task<Run[]> PollLogAsync(Func<Run[], bool> condition, CancellationToken stop)
     {
         var deadline = DateTime.UtcNow + Timeout;
         while (DateTime.UtcNow < deadline)
         {
-            var actions = Read();
-            if (holds(actions)) return actions;
-            await Task.Delay(Interval / 4, stop);
+            var actions = ReadAgentLog();
+            if (condition(actions)) return actions;
+            await Task.Delay(MonitorInterval / 4, stop);
         }
         throw new CommandFailure(ExitCode.ClaimFailed, "the resource was not started within a minute");
     }
 
     /// <summary>Parses the agent's log. The text after the last newline is skipped, as it may be incomplete.</summary>
-    private Run[] Read() =>
+    private Run[] ReadAgentLog() =>
     [
-        .. from line in File.ReadAllText(At("actions")).Split('\n').SkipLast(1)
+        .. from line in File.ReadAllText(GetPath("actions")).Split('\n').SkipLast(1)
            let words = line.Split(' ')
-           select new Run(words[0], words[1], words[2], DateOf(words[3]), DateOf(words[4])),
+           select new Run(words[0], words[1], words[2], ParseUnixSeconds(words[3]), ParseUnixSeconds(words[4])),
     ];
 
-    private static DateTime DateOf(string seconds) => DateTime.UnixEpoch.AddTicks(
+    private static DateTime ParseUnixSeconds(string seconds) => DateTime.UnixEpoch.AddTicks(
         (long)(decimal.Parse(seconds, CultureInfo.InvariantCulture) * TimeSpan.TicksPerSecond));
 
     private sealed record Run(string Action, string Code, string Node, DateTime Began, DateTime Ended);

@@ -14,7 +14,7 @@ internal static class GroupPlot
         var plots = new Multiplot();
         plots.AddPlots(2);
         Draw(plots.GetPlot(0), unpaced, each => each.Rate, "messages a second");
-        Draw(plots.GetPlot(1), unpaced, each => each.Most, "p99, microseconds");
+        Draw(plots.GetPlot(1), unpaced, each => each.P99, "p99, microseconds");
         plots.SavePng(path, 1900, 800);
     }
 
@@ -23,30 +23,31 @@ internal static class GroupPlot
     /// </summary>
     private static void Draw(Plot plot, GroupFigure[] figures, Func<GroupFigure, long> value, string label)
     {
-        var loads = figures.Select(LoadOf).Distinct().ToList();
+        var loads = figures.Select(FormatLoad).Distinct().ToList();
         foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
         {
             // Shift each stack sideways a little, so that the points of one load do not cover each other.
-            double[] places = [.. stack.Select(each => loads.IndexOf(LoadOf(each)) + (index - 1) * 0.12)];
-            double[] heights = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
-            var points = plot.Add.ScatterPoints(places, heights, Color.FromHex(Colors[index % Colors.Length]));
+            double[] xs = [.. stack.Select(each => loads.IndexOf(FormatLoad(each)) + (index - 1) * 0.12)];
+            double[] ys = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
+            var points = plot.Add.ScatterPoints(xs, ys, Color.FromHex(Colors[index % Colors.Length]));
             points.MarkerSize = 12;
             points.LegendText = stack.Key;
         }
 
-        plot.Axes.Bottom.TickGenerator = new NumericManual([.. loads.Select((load, at) => new Tick(at, load))]);
+        plot.Axes.Bottom.TickGenerator =
+            new NumericManual([.. loads.Select((load, position) => new Tick(position, load))]);
         // The axis is linear in log10, so it gets ticks at 10, 20, 50, 100, 200, 500 and so on.
         plot.Axes.Left.TickGenerator = new NumericManual(
         [
             .. from power in Enumerable.Range(1, 6)
                from digit in (int[])[1, 2, 5]
                let number = digit * (long)Math.Pow(10, power)
-               select new Tick(Math.Log10(number), Words.Number(number)),
+               select new Tick(Math.Log10(number), HumanFormat.Number(number)),
         ]);
         plot.YLabel(label);
         plot.ShowLegend(Edge.Right);
     }
 
-    private static string LoadOf(GroupFigure figure) =>
-        $"{figure.Bytes} B\n{Words.Count(figure.Senders, "sender")}\n{figure.Window} each";
+    private static string FormatLoad(GroupFigure figure) =>
+        $"{figure.Bytes} B\n{HumanFormat.Count(figure.Senders, "sender")}\n{figure.Window} each";
 }

@@ -10,12 +10,12 @@ namespace Ocf.Cli;
 /// <param name="Window">The maximum number of messages that each sender has in flight.</param>
 /// <param name="Offered">The offered messages per second of all senders; zero for as many as the nodes accept.</param>
 /// <param name="Rate">The measured messages per second.</param>
-/// <param name="Half">The median latency.</param>
-/// <param name="Most">The 99th percentile of the latency.</param>
+/// <param name="P50">The median latency.</param>
+/// <param name="P99">The 99th percentile of the latency.</param>
 internal sealed record GroupFigure(
-    string Stack, int Bytes, int Senders, int Window, int Offered, long Rate, long Half, long Most)
+    string Stack, int Bytes, int Senders, int Window, int Offered, long Rate, long P50, long P99)
 {
-    public bool IsOurs => Stack == "Ocf";
+    public bool IsOcf => Stack == "Ocf";
 }
 
 /// <summary>
@@ -29,17 +29,17 @@ internal static class GroupReport
         {
             Description = "A line for each sender: stack, round, bytes, senders, window, rate, the CSV of 'bench'",
         }.AcceptExistingOnly();
-        var to = new Option<string>("--to")
+        var outputFolder = new Option<string>("--to")
         {
             Description = "The folder for groups.md and groups.png", HelpName = "DIR",
             DefaultValueFactory = _ => "reports",
         };
-        var command = new Command("report", "Write table and plot of what 'bench' has measured") { file, to };
+        var command = new Command("report", "Write table and plot of what 'bench' has measured") { file, outputFolder };
         command.SetAction(parsed =>
         {
             var figures = Read(parsed.GetRequiredValue(file).FullName);
-            var folder = parsed.GetRequiredValue(to);
-            string[] page = [.. PageOf(figures)];
+            var folder = parsed.GetRequiredValue(outputFolder);
+            string[] page = [.. FormatPage(figures)];
             Directory.CreateDirectory(folder);
             File.WriteAllLines(Path.Combine(folder, "groups.md"), page);
             GroupPlot.Save(figures, Path.Combine(folder, "groups.png"));
@@ -57,14 +57,14 @@ internal static class GroupReport
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
            // With its results zeroed, a figure identifies the stack and the load.
-           group line by line.Figure with { Rate = 0, Half = 0, Most = 0 } into load
+           group line by line.Figure with { Rate = 0, P50 = 0, P99 = 0 } into load
            orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Window, load.Key.Stack descending
            let rounds = load.GroupBy(each => each.Round, each => each.Figure)
            select load.Key with
            {
-               Rate = MedianOf(rounds.Select(round => RateOf([.. round], path))),
-               Half = MedianOf(rounds.Select(round => round.Max(each => each.Half))),
-               Most = MedianOf(rounds.Select(round => round.Max(each => each.Most))),
+               Rate = Median(rounds.Select(round => SumRates([.. round], path))),
+               P50 = Median(rounds.Select(round => round.Max(each => each.P50))),
+               P99 = Median(rounds.Select(round => round.Max(each => each.P99))),
            },
     ];
 
@@ -72,7 +72,7 @@ internal static class GroupReport
     /// Adds the rates of a round's senders. Fails if a sender is missing, because the others would then show latencies
     /// that are too low.
     /// </summary>
-    private static long RateOf(GroupFigure[] senders, string path)
+    private static long SumRates(GroupFigure[] senders, string path)
     {
         if (senders.Length == senders[0].Senders) return senders.Sum(each => each.Rate);
         throw new CommandFailure(
@@ -81,19 +81,19 @@ internal static class GroupReport
             + $"{senders[0].Senders} senders; measure again");
     }
 
-    private static long MedianOf(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
+    private static long Median(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
 
-    private static (int Round, GroupFigure Figure) Parse(string line, string place)
+    private static (int Round, GroupFigure Figure) Parse(string line, string location)
     {
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
-        if (numbers is not [var round, var bytes, var senders, var window, var offered, var rate, var half, var most]
+        if (numbers is not [var round, var bytes, var senders, var window, var offered, var rate, var p50, var p99]
             || numbers.Min() < 0)
-            throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and eight numbers, with commas");
-        return (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, half, most));
+            throw new CommandFailure(ExitCode.Usage, $"{location}: a line has a name and eight numbers, with commas");
+        return (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, p50, p99));
     }
 
-    private static IEnumerable<string> PageOf(GroupFigure[] figures) =>
+    private static IEnumerable<string> FormatPage(GroupFigure[] figures) =>
     [
         "# Ordered group messages", "",
         "Made by `tests/Testbed.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
@@ -109,44 +109,45 @@ internal static class GroupReport
         "highest rate. Ocf's are those of its fastest window that has a lower p99 than that.", "",
         "| bytes | senders | Corosync at its fastest | Ocf | window | times the rate |",
         "|--:|--:|--:|--:|--:|--:|",
-        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(PeakOf),
+        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(FormatPeakRow),
         "", "## The same load for both", "",
         "Each line compares Ocf with the transport of Corosync that is faster under that load, or at a fixed rate with",
         "the one that has the lower p99.", "",
         "| bytes | senders | window | offered/s | times the rate | p99, Ocf : Corosync |", "|--:|--:|--:|--:|--:|---|",
-        .. figures.GroupBy(PlaceOf).Select(load => $"{load.Key} {Compare([.. load])} |"),
+        .. figures.GroupBy(FormatLoadCells).Select(load => $"{load.Key} {FormatComparison([.. load])} |"),
         "", "## All figures", "",
         "| bytes | senders | window | offered/s | stack | messages/s | p50 | p99 |",
         "|--:|--:|--:|--:|---|--:|--:|--:|",
-        .. figures.Select(each => $"{PlaceOf(each)} {each.Stack} | {each.Rate} | {each.Half} us | {each.Most} us |"),
+        .. figures.Select(
+            each => $"{FormatLoadCells(each)} {each.Stack} | {each.Rate} | {each.P50} us | {each.P99} us |"),
     ];
 
-    private static string PlaceOf(GroupFigure figure) =>
+    private static string FormatLoadCells(GroupFigure figure) =>
         $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
 
     /// <summary>Formats a row of the table of peak rates.</summary>
-    private static string PeakOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
+    private static string FormatPeakRow(IGrouping<(int Bytes, int Senders), GroupFigure> load)
     {
-        var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
-        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
+        var loadCells = $"| {load.Key.Bytes} | {load.Key.Senders} |";
+        var corosync = load.Where(each => !each.IsOcf).MaxBy(each => each.Rate);
         // Prefer the windows with a lower p99 than Corosync's, and among them the highest rate.
-        var ours = load.Where(each => each.IsOurs).MaxBy(each => (each.Most < theirs?.Most, each.Rate));
-        if (ours is null || theirs is null) return $"{place} | | | not measured |";
-        return $"{place} {theirs.Rate}/s, p99 {theirs.Most} us | {ours.Rate}/s, p99 {ours.Most} us | {ours.Window} | "
-            + $"{RatioOf(ours, theirs)} |";
+        var ocf = load.Where(each => each.IsOcf).MaxBy(each => (each.P99 < corosync?.P99, each.Rate));
+        if (ocf is null || corosync is null) return $"{loadCells} | | | not measured |";
+        return $"{loadCells} {corosync.Rate}/s, p99 {corosync.P99} us | {ocf.Rate}/s, p99 {ocf.P99} us | {ocf.Window} | "
+            + $"{FormatRateRatio(ocf, corosync)} |";
     }
 
     /// <summary>Formats the cells that compare the stacks under one load: the ratio of rates, and the p99.</summary>
-    private static string Compare(GroupFigure[] load)
+    private static string FormatComparison(GroupFigure[] load)
     {
-        var ours = load.FirstOrDefault(each => each.IsOurs);
+        var ocf = load.FirstOrDefault(each => each.IsOcf);
         // Corosync's better transport has the higher rate, or under a fixed rate the lower p99.
-        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Offered == 0 ? each.Rate : -each.Most);
-        if (ours is null || theirs is null) return "| not measured";
-        var verdict = ours.Most < theirs.Most ? "lower" : "not lower";
-        return $"{RatioOf(ours, theirs)} | {ours.Most} : {theirs.Most} us, {verdict}";
+        var corosync = load.Where(each => !each.IsOcf).MaxBy(each => each.Offered == 0 ? each.Rate : -each.P99);
+        if (ocf is null || corosync is null) return "| not measured";
+        var verdict = ocf.P99 < corosync.P99 ? "lower" : "not lower";
+        return $"{FormatRateRatio(ocf, corosync)} | {ocf.P99} : {corosync.P99} us, {verdict}";
     }
 
-    private static string RatioOf(GroupFigure ours, GroupFigure theirs) =>
-        ((double)ours.Rate / theirs.Rate).ToString("F1", CultureInfo.InvariantCulture);
+    private static string FormatRateRatio(GroupFigure ocf, GroupFigure corosync) =>
+        ((double)ocf.Rate / corosync.Rate).ToString("F1", CultureInfo.InvariantCulture);
 }

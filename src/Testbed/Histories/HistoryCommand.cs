@@ -30,8 +30,8 @@ internal static class HistoryCommand
         try
         {
             using var lines = new StreamReader(path);
-            var read = GroupHistoryReader.Read(lines, path);
-            return read.Error == "" ? read.Entries : throw new CommandFailure(ExitCode.Usage, read.Error);
+            var result = GroupHistoryReader.Read(lines, path);
+            return result.Error == "" ? result.Entries : throw new CommandFailure(ExitCode.Usage, result.Error);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -42,19 +42,19 @@ internal static class HistoryCommand
     private static int Check(IReadOnlyList<GroupEntry> history, bool sameView, Terminal terminal)
     {
         // The argument names the rule to leave out: that a message is delivered in the view in which it was sent.
-        var judge = sameView ? new GroupJudge(GroupJudge.SendingView) : new GroupJudge();
-        foreach (var entry in history) judge.Add(entry);
-        judge.End();
-        foreach (var rule in judge.Rules)
+        var checker = sameView ? new GroupJudge(GroupJudge.SendingView) : new GroupJudge();
+        foreach (var entry in history) checker.Add(entry);
+        checker.End();
+        foreach (var rule in checker.Rules)
         {
-            var offence = judge.Offences.FirstOrDefault(each => each.Rule == rule);
+            var offence = checker.Offences.FirstOrDefault(each => each.Rule == rule);
             terminal.Output.WriteLine(offence is null
-                ? $"{terminal.Good("held")}    {rule}: {rule.Sentence}"
-                : $"{terminal.Bad("broken")}  {rule}: {offence.Sentence}{LineOf(offence)}");
+                ? $"{terminal.ColorSuccess("held")}    {rule}: {rule.Sentence}"
+                : $"{terminal.ColorFailure("broken")}  {rule}: {offence.Sentence}{FormatLineNumber(offence)}");
         }
 
-        return judge.Offences.Count == 0 ? ExitCode.Success : ExitCode.ClaimFailed;
+        return checker.Offences.Count == 0 ? ExitCode.Success : ExitCode.ClaimFailed;
     }
 
-    private static string LineOf(GroupOffence offence) => offence.Line > 0 ? $" (line {offence.Line})" : "";
+    private static string FormatLineNumber(GroupOffence offence) => offence.Line > 0 ? $" (line {offence.Line})" : "";
 }

@@ -14,7 +14,7 @@ internal static class CompareCommand
 
     public static Command Create(Terminal terminal)
     {
-        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
+        var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
         var seed = new Option<ulong?>("--seed") { Description = "The seed of the scenario's random choices" };
         var jobs = new Option<int?>("--jobs") { Description = "Labs at once; the default is 2", HelpName = "N" };
         var logs = new Option<string?>("--logs")
@@ -40,16 +40,17 @@ internal static class CompareCommand
             var duplicates = scenarios.GroupBy(each => each.Name).FirstOrDefault(same => same.Count() > 1);
             if (duplicates is { Key: var name })
                 throw new CommandFailure(ExitCode.Usage, $"two scenarios are named '{name}'; rename one");
-            LabStacks.Require(
-                [.. scenarios.Select(each => each.For(SeedOf(each)))], LabStack.Pacemaker, compares: true, terminal);
+            LabStacks.CheckRequirements(
+                [.. scenarios.Select(each => each.For(SeedOf(each)))], LabStack.Pacemaker, isComparison: true,
+                terminal);
             await using var labs = new RecordingLabs(parsed.GetValue(logs), parsed.GetValue(jobs) ?? 2);
             var reusesPacemaker = parsed.GetValue(reuse) is not null;
             var reusesOcf = parsed.GetValue(reuse) == "both";
             // Queue all recordings at once, and then report them in the order of the scenarios.
             var runs = scenarios.Select(each => (
                 Scenario: each,
-                Pacemaker: labs.Record(each, SeedOf(each), LabStack.Pacemaker, reusesPacemaker),
-                Ocf: labs.Record(each, SeedOf(each), LabStack.Ocf, reusesOcf))).ToList();
+                Pacemaker: labs.StartRecording(each, SeedOf(each), LabStack.Pacemaker, reusesPacemaker),
+                Ocf: labs.StartRecording(each, SeedOf(each), LabStack.Ocf, reusesOcf))).ToList();
             var report = new ComparisonReport(terminal.Output, parsed.GetValue(all));
             foreach (var run in runs) report.Add(run.Scenario.FileName, new(await run.Pacemaker, await run.Ocf));
             return report.Finish();
@@ -59,10 +60,10 @@ internal static class CompareCommand
         return command;
     }
 
-    public static Command Generate(Terminal terminal)
+    public static Command CreateGenerateCommand(Terminal terminal)
     {
         var folder = new Argument<string>("DIR") { Description = "The folder for the files, generated-SEED.yaml" };
-        var seeds = SeedOptions.Many();
+        var seeds = SeedOptions.CreateSeedsOption();
         seeds.Description = "A scenario for each of these seeds, such as 1..100";
         seeds.Required = true;
         var command = new Command("generate", "Write scenarios with random resources and events, for 'compare'")
@@ -71,24 +72,25 @@ internal static class CompareCommand
         };
         command.SetAction(parsed =>
         {
-            if (parsed.GetValue(seeds) is not { Count: <= MaxGenerated } wanted)
+            if (parsed.GetValue(seeds) is not { Count: <= MaxGenerated } seedSet)
                 throw new CommandFailure(ExitCode.Usage, $"--seeds takes at most {MaxGenerated} seeds here");
             var target = RecordingLabs.CreateFolder(parsed.GetRequiredValue(folder));
-            foreach (var seed in wanted.All())
-                File.WriteAllText(Path.Combine(target, $"generated-{seed}.yaml"), GeneratedEvents.Write(seed));
-            terminal.Output.WriteLine($"{Words.Count((long)wanted.Count, "scenario")} written to {target}");
+            foreach (var seed in seedSet.All())
+                File.WriteAllText(
+                    Path.Combine(target, $"generated-{seed}.yaml"), GeneratedEvents.GenerateScenario(seed));
+            terminal.Output.WriteLine($"{HumanFormat.Count((long)seedSet.Count, "scenario")} written to {target}");
         });
         return command;
     }
 
     /// <summary>Creates the hidden command that <c>compare</c> launches in a lab to record one stack.</summary>
-    public static Command Record()
+    public static Command CreateRecordCommand()
     {
         var file = new Argument<string>("FILE");
         var target = new Argument<string>("RECORDING");
         var seed = new Argument<ulong>("SEED");
         var folder = new Argument<string>("FOLDER");
-        var stack = LabStacks.Option();
+        var stack = LabStacks.CreateOption();
         var command = new Command("record", "One lab of a comparison, within its namespaces")
         {
             file, seed, target, folder, stack,
@@ -102,7 +104,7 @@ internal static class CompareCommand
             var runSeed = parsed.GetValue(seed);
             var seededScenario = scenario.For(runSeed) with { Text = scenario.Text };
             var recording = RecordedRun.Run(
-                seededScenario, runSeed, parsed.GetRequiredValue(folder), LabStacks.Of(parsed.GetValue(stack)));
+                seededScenario, runSeed, parsed.GetRequiredValue(folder), LabStacks.Parse(parsed.GetValue(stack)));
             RecordingFile.Write(recordingPath, recording);
         });
         return command;

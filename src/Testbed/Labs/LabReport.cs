@@ -8,10 +8,10 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class LabReport
 {
-    public static ScenarioReport Of(Scenario scenario, LabResult result, LabStack stack)
+    public static ScenarioReport Create(Scenario scenario, LabResult result, LabStack stack)
     {
-        var repeat = new CommandText("real run", scenario.FileName).RepeatSeed(result.Seed)
-            + (stack == LabStack.Ocf ? "" : $" --stack {stack.Word()}");
+        var reproduceCommand = new CommandText("real run", scenario.FileName).RepeatSeed(result.Seed)
+            + (stack == LabStack.Ocf ? "" : $" --stack {stack.ToArgument()}");
         var metrics = new MetricTable(scenario.Testbed);
         metrics.Add(result.Seed, result.Values);
         var remarks = new RemarkTally();
@@ -22,70 +22,76 @@ internal static class LabReport
             scenario.Name,
             scenario.Summary,
             new SeedSet([new SeedRange(result.Seed, Count: 1)]),
-            ResultOf(scenario, result),
+            GetVerdict(scenario, result),
             result.Took,
             result.Took,
             Events: 0,
             TraceHash: "",
             [
-                .. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
-                .. result.Claims.Select(claim => Claim(claim, result, repeat)),
+                .. result.Promises.Select(invariant => CreateInvariantReport(invariant, result, reproduceCommand)),
+                .. result.Claims.Select(claim => CreateClaimReport(claim, result, reproduceCommand)),
             ],
             result.Limits,
-            [.. result.Story.Select(change => StoryLine.Of(change, scenario.Cluster))],
-            Note(result) + (stack == LabStack.Ocf ? "" : "\nplayed on Pacemaker, without the invariants of Ocf alone"),
-            repeat)
+            [.. result.Story.Select(keyEvent => StoryLine.FromKeyEvent(keyEvent, scenario.Cluster))],
+            FormatNote(result)
+                + (stack == LabStack.Ocf ? "" : "\nplayed on Pacemaker, without the invariants of Ocf alone"),
+            reproduceCommand)
         {
             Testbed = scenario.Testbed,
             ShownSeed = result.Seed,
             Metrics = metrics,
             Outcome = scenario.Outcome,
-            Remarks = remarks.Reported(runs: 1),
+            Remarks = remarks.GetReportable(runs: 1),
         };
     }
 
     /// <summary>Compares the verdict of the run with the outcome that the scenario expects.</summary>
-    private static RunVerdict ResultOf(Scenario scenario, LabResult result) => (scenario.Outcome, result.Verdict) switch
-    {
-        (Outcome.Fail, Verdict.Failed) or (Outcome.Pass, Verdict.Held) => RunVerdict.Passed,
-        (Outcome.Fail, Verdict.Held) or (Outcome.Pass, Verdict.Failed) => RunVerdict.Failed,
-        (Outcome.Unknown, _) => RunVerdict.Passed,
-        _ => RunVerdict.Undecided,
-    };
+    private static RunVerdict GetVerdict(Scenario scenario, LabResult result) =>
+        (scenario.Outcome, result.Verdict) switch
+        {
+            (Outcome.Fail, Verdict.Failed) or (Outcome.Pass, Verdict.Held) => RunVerdict.Passed,
+            (Outcome.Fail, Verdict.Held) or (Outcome.Pass, Verdict.Failed) => RunVerdict.Failed,
+            (Outcome.Unknown, _) => RunVerdict.Passed,
+            _ => RunVerdict.Undecided,
+        };
 
-    private static ClaimReport Invariant(PromiseResult result, LabResult run, string repeat)
+    private static ClaimReport CreateInvariantReport(PromiseResult result, LabResult run, string reproduceCommand)
     {
         var (invariant, violation, _) = result;
         var failures = new List<FailedRun>();
         if (violation is not null)
-            failures.Add(new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, repeat));
-        if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, Kind: null, pending, repeat));
+            failures.Add(
+                new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, reproduceCommand));
+        if (result.Pending is { } pending)
+            failures.Add(new FailedRun(run.Seed, run.Took, Kind: null, pending, reproduceCommand));
         var report = new ClaimReport(
             invariant.Id, "invariant", invariant.Sentence, Line: 0, result.Verdict, failures.Count, failures);
         report.Judgements.Add(run.Seed, result);
         return report;
     }
 
-    private static ClaimReport Claim(ClaimResult claim, LabResult result, string repeat)
+    private static ClaimReport CreateClaimReport(ClaimResult claim, LabResult result, string reproduceCommand)
     {
         // A lab makes only one run, which cannot refute a claim that needs to be true in only some runs.
-        var unseen = claim is { Claim.Kind: ClaimKind.Sometimes, Seen: false };
-        var verdict = unseen ? Verdict.Undecided : claim.Verdict;
-        var failed = verdict == Verdict.Held
+        var isUnseen = claim is { Claim.Kind: ClaimKind.Sometimes, Seen: false };
+        var verdict = isUnseen ? Verdict.Undecided : claim.Verdict;
+        var failures = verdict == Verdict.Held
             ? []
-            : new List<FailedRun> { new(result.Seed, claim.At, claim.Kind, claim.Explanation, repeat) };
+            : new List<FailedRun> { new(result.Seed, claim.At, claim.Kind, claim.Explanation, reproduceCommand) };
         return new ClaimReport(
-            claim.Claim.Id, claim.Claim.Kind.ToString().ToLowerInvariant(), ClaimText.Of(claim.Claim), claim.Claim.Line,
-            verdict, failed.Count, failed);
+            claim.Claim.Id, claim.Claim.Kind.ToString().ToLowerInvariant(), ClaimText.Format(claim.Claim),
+            claim.Claim.Line,
+            verdict, failures.Count, failures);
     }
 
     /// <summary>Returns the report's note: failover times, substituted agents, and undecided invariants.</summary>
-    private static string Note(LabResult result)
+    private static string FormatNote(LabResult result)
     {
         var failovers = result.Values[ResourcesTestbed.FailoverSeconds.Name];
         var note = failovers.Count == 0
             ? "failover: none"
-            : "failover: " + string.Join(", ", failovers.Select(each => Words.Span(TimeSpan.FromMicroseconds(each)))) +
+            : "failover: "
+                + string.Join(", ", failovers.Select(each => HumanFormat.Duration(TimeSpan.FromMicroseconds(each)))) +
                 " (from the fault until the lost node is off and everything runs)";
         if (result.Replaced.Count > 0)
             note += $"\nin place of {string.Join(", ", result.Replaced)} ran Dummy or Stateful of resource-agents, " +

@@ -10,28 +10,33 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class LabStacks
 {
-    public static Option<string> Option() => new Option<string>("--stack")
+    public static Option<string> CreateOption() => new Option<string>("--stack")
     {
         Description = "What the nodes run: ocf (the default), or the installed Pacemaker and Corosync",
-    }.AcceptOnlyFromAmong(LabStack.Ocf.Word(), LabStack.Pacemaker.Word());
+    }.AcceptOnlyFromAmong(LabStack.Ocf.ToArgument(), LabStack.Pacemaker.ToArgument());
 
-    public static LabStack Of(string? word) => word == LabStack.Pacemaker.Word() ? LabStack.Pacemaker : LabStack.Ocf;
+    public static LabStack Parse(string? word) =>
+        word == LabStack.Pacemaker.ToArgument() ? LabStack.Pacemaker : LabStack.Ocf;
 
-    public static string Word(this LabStack stack) => stack == LabStack.Pacemaker ? "pacemaker" : "ocf";
+    public static string ToArgument(this LabStack stack) => stack == LabStack.Pacemaker ? "pacemaker" : "ocf";
 
     /// <summary>Fails the command if a lab cannot run all of the scenarios, and prints each reason.</summary>
-    public static void Require(IReadOnlyList<Scenario> scenarios, LabStack stack, bool compares, Terminal terminal)
+    public static void CheckRequirements(
+        IReadOnlyList<Scenario> scenarios, LabStack stack, bool isComparison, Terminal terminal)
     {
-        var onPacemaker = stack == LabStack.Pacemaker ? scenarios : [];
+        var pacemakerScenarios = stack == LabStack.Pacemaker ? scenarios : [];
         // Each Missing returns a description of what the machine lacks, or null.
-        var missing = LabLauncher.Missing() ?? (onPacemaker.Count > 0 ? PacemakerLimits.Missing() : null);
+        var missing =
+            LabLauncher.Missing() ?? (pacemakerScenarios.Count > 0 ? PacemakerLimits.FindMissingTool() : null);
         if (missing is not null) throw new CommandFailure(ExitCode.Unavailable, missing);
-        var ofLab = scenarios.SelectMany(each => compares ? LabLimits.Of(each, compares: true) : LabLimits.Of(each));
-        string[] refused = [.. ofLab, .. onPacemaker.SelectMany(PacemakerLimits.Of)];
-        foreach (var reason in refused) terminal.Error.WriteLine(reason);
-        if (refused.Length > 0) throw new CommandFailure(ExitCode.Unavailable, "this machine cannot do that for real");
-        foreach (var scenario in onPacemaker)
-        foreach (var warning in PacemakerLimits.Warnings(scenario))
+        var labObstacles =
+            scenarios.SelectMany(each => isComparison ? LabLimits.Of(each, isComparison: true) : LabLimits.Of(each));
+        string[] obstacles = [.. labObstacles, .. pacemakerScenarios.SelectMany(PacemakerLimits.FindUnsupported)];
+        foreach (var reason in obstacles) terminal.Error.WriteLine(reason);
+        if (obstacles.Length > 0)
+            throw new CommandFailure(ExitCode.Unavailable, "this machine cannot do that for real");
+        foreach (var scenario in pacemakerScenarios)
+        foreach (var warning in PacemakerLimits.GetExportWarnings(scenario))
             terminal.Error.WriteLine($"{scenario.FileName}: warning: on Pacemaker {warning}");
     }
 }

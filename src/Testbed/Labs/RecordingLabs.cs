@@ -4,11 +4,11 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>Runs the labs of a comparison, at most <c>jobs</c> at a time, and collects their recordings.</summary>
-/// <param name="kept">The folder for recordings and logs; null to keep none.</param>
-internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
+/// <param name="outputFolder">The folder for recordings and logs; null to keep none.</param>
+internal sealed class RecordingLabs(string? outputFolder, int jobs) : IAsyncDisposable
 {
     private readonly string _folder =
-        kept is null ? Directory.CreateTempSubdirectory("ocf-compare-").FullName : CreateFolder(kept);
+        outputFolder is null ? Directory.CreateTempSubdirectory("ocf-compare-").FullName : CreateFolder(outputFolder);
 
     private readonly SemaphoreSlim _slots = new(jobs);
     private readonly List<Task> _runs = [];
@@ -31,12 +31,12 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
     }
 
     /// <summary>Queues a lab that runs the scenario on one stack. The task completes with its recording.</summary>
-    /// <param name="reuses">
+    /// <param name="mayReuse">
     /// Use a finished recording of the same scenario and seed, if one exists, instead of running the lab.
     /// </param>
-    public Task<Recording> Record(Scenario scenario, ulong seed, LabStack stack, bool reuses)
+    public Task<Recording> StartRecording(Scenario scenario, ulong seed, LabStack stack, bool mayReuse)
     {
-        var run = RecordAsync(scenario, seed, stack, reuses);
+        var run = RecordAsync(scenario, seed, stack, mayReuse);
         _runs.Add(run);
         return run;
     }
@@ -46,14 +46,14 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
         _isEnding = true;
         await Task.WhenAll(_runs).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _slots.Dispose();
-        if (kept is null) Directory.Delete(_folder, recursive: true);
+        if (outputFolder is null) Directory.Delete(_folder, recursive: true);
     }
 
-    private async Task<Recording> RecordAsync(Scenario scenario, ulong seed, LabStack stack, bool reuses)
+    private async Task<Recording> RecordAsync(Scenario scenario, ulong seed, LabStack stack, bool mayReuse)
     {
-        var folder = CreateFolder(Path.Combine(_folder, scenario.Name, stack.Word()));
+        var folder = CreateFolder(Path.Combine(_folder, scenario.Name, stack.ToArgument()));
         var file = Path.Combine(folder, "recording.json");
-        if (reuses && RecordingFile.Read(file) is { Unfinished: null } earlier
+        if (mayReuse && RecordingFile.Read(file) is { Unfinished: null } earlier
             && (earlier.Scenario, earlier.Seed) == (scenario.Text, seed))
             return earlier;
         await _slots.WaitAsync();
@@ -63,8 +63,9 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
             if (!_isEnding)
             {
                 code = await LabLauncher.RunAsync(
-                    ["real", "record", "--stack", stack.Word(), Path.GetFullPath(scenario.FileName), $"{seed}", file],
-                    kept is null ? null : folder);
+                    ["real", "record", "--stack", stack.ToArgument(), Path.GetFullPath(scenario.FileName), $"{seed}",
+                        file],
+                    outputFolder is null ? null : folder);
             }
 
             if (code == ExitCode.Success && RecordingFile.Read(file) is { } recording) return recording;

@@ -43,123 +43,128 @@ internal sealed class ManPage
     /// <summary>
     /// Generates a page for the program, and a page for each top-level command that includes its subcommands.
     /// </summary>
-    public static IEnumerable<(string Name, string Text)> All(Command program, string date)
+    public static IEnumerable<(string Name, string Text)> GenerateAll(Command program, string date)
     {
-        yield return ("ocf", new ManPage("ocf", program, date).OfProgram(program));
-        foreach (var command in Visible(program.Subcommands))
-            yield return ($"ocf-{command.Name}", new ManPage($"ocf-{command.Name}", command, date).OfCommand(command));
+        yield return ("ocf", new ManPage("ocf", program, date).RenderProgramPage(program));
+        foreach (var command in ExcludeHidden(program.Subcommands))
+            yield return ($"ocf-{command.Name}",
+                new ManPage($"ocf-{command.Name}", command, date).RenderCommandPage(command));
     }
 
-    private string OfProgram(Command program)
+    private string RenderProgramPage(Command program)
     {
-        Section("SYNOPSIS");
-        Synopsis("ocf", program);
-        Section("DESCRIPTION");
-        Paragraph("Ocf keeps services running on a cluster of machines: it detects failures, fences lost nodes and "
-            + "moves their resources. The same code runs in a deterministic simulator. "
-            + "Commands that simulate or benchmark need the package ocf-testbed.");
-        Section("COMMANDS");
-        foreach (var command in Visible(program.Subcommands)) Item($"ocf-{command.Name}(1)", command.Description);
-        Section("OPTIONS");
-        Parameters(program);
-        Section("EXIT STATUS");
-        foreach (var (code, meaning) in ExitCodes) Item($"{code}", meaning);
-        Section("FILES");
-        Item("/etc/ocf/cluster.yaml", "The cluster file of ocf.service.");
-        Item("/var/lib/ocf/CLUSTER/NODE", "The data directory of a node.");
-        Item("/run/ocf/NODE.sock", "The socket for clients. OCF_SOCKET names another.");
-        Section("SEE ALSO");
-        Paragraph("The manual is in /usr/share/doc/ocf, or in share/doc/ocf of the tarball.");
+        AppendSection("SYNOPSIS");
+        AppendSynopsis("ocf", program);
+        AppendSection("DESCRIPTION");
+        AppendParagraph(
+            "Ocf keeps services running on a cluster of machines: it detects failures, fences lost nodes and "
+                + "moves their resources. The same code runs in a deterministic simulator. "
+                + "Commands that simulate or benchmark need the package ocf-testbed.");
+        AppendSection("COMMANDS");
+        foreach (var command in ExcludeHidden(program.Subcommands))
+            AppendItem($"ocf-{command.Name}(1)", command.Description);
+        AppendSection("OPTIONS");
+        AppendParameters(program);
+        AppendSection("EXIT STATUS");
+        foreach (var (code, meaning) in ExitCodes) AppendItem($"{code}", meaning);
+        AppendSection("FILES");
+        AppendItem("/etc/ocf/cluster.yaml", "The cluster file of ocf.service.");
+        AppendItem("/var/lib/ocf/CLUSTER/NODE", "The data directory of a node.");
+        AppendItem("/run/ocf/NODE.sock", "The socket for clients. OCF_SOCKET names another.");
+        AppendSection("SEE ALSO");
+        AppendParagraph("The manual is in /usr/share/doc/ocf, or in share/doc/ocf of the tarball.");
         return _text.ToString();
     }
 
-    private string OfCommand(Command command)
+    private string RenderCommandPage(Command command)
     {
-        Section("SYNOPSIS");
-        Synopsis($"ocf {command.Name}", command);
-        Section("DESCRIPTION");
-        Describe(command);
-        if (Visible(command.Subcommands).Any()) Section("COMMANDS");
-        Subcommands($"ocf {command.Name}", command);
-        Section("SEE ALSO");
-        Paragraph("ocf(1) has the common options and the exit codes.");
+        AppendSection("SYNOPSIS");
+        AppendSynopsis($"ocf {command.Name}", command);
+        AppendSection("DESCRIPTION");
+        AppendDescription(command);
+        if (ExcludeHidden(command.Subcommands).Any()) AppendSection("COMMANDS");
+        AppendSubcommands($"ocf {command.Name}", command);
+        AppendSection("SEE ALSO");
+        AppendParagraph("ocf(1) has the common options and the exit codes.");
         return _text.ToString();
     }
 
-    private void Subcommands(string path, Command parent)
+    private void AppendSubcommands(string path, Command parent)
     {
-        foreach (var command in Visible(parent.Subcommands))
+        foreach (var command in ExcludeHidden(parent.Subcommands))
         {
             var name = $"{path} {command.Name}";
             _text.Append($".SS {Escape(name)}\n");
-            Synopsis(name, command);
-            Describe(command);
-            Subcommands(name, command);
+            AppendSynopsis(name, command);
+            AppendDescription(command);
+            AppendSubcommands(name, command);
         }
     }
 
-    private void Synopsis(string path, Command command)
+    private void AppendSynopsis(string path, Command command)
     {
         if (command.Action is not null)
         {
-            var required = Visible(command.Options).Where(option => option.Required)
-                .Select(option => option.Name + ValueOf(option));
-            string[] words = [.. Visible(command.Arguments).Select(UsageOf), .. required, "[OPTIONS]"];
+            var required = ExcludeHidden(command.Options).Where(option => option.Required)
+                .Select(option => option.Name + FormatValuePlaceholder(option));
+            string[] words = [.. ExcludeHidden(command.Arguments).Select(FormatUsage), .. required, "[OPTIONS]"];
             _text.Append($"\\fB{Escape(path)}\\fR {Escape(string.Join(' ', words))}\n.br\n");
         }
 
-        if (Visible(command.Subcommands).Any()) _text.Append($"\\fB{Escape(path)}\\fR COMMAND ...\n");
+        if (ExcludeHidden(command.Subcommands).Any()) _text.Append($"\\fB{Escape(path)}\\fR COMMAND ...\n");
     }
 
-    private void Describe(Command command)
+    private void AppendDescription(Command command)
     {
-        Paragraph($"{command.Description?.TrimEnd('.')}.");
-        if (command.Aliases.Count > 0) Paragraph($"Alias: {string.Join(", ", command.Aliases.Order())}.");
-        Parameters(command);
+        AppendParagraph($"{command.Description?.TrimEnd('.')}.");
+        if (command.Aliases.Count > 0) AppendParagraph($"Alias: {string.Join(", ", command.Aliases.Order())}.");
+        AppendParameters(command);
     }
 
-    private void Parameters(Command command)
+    private void AppendParameters(Command command)
     {
-        foreach (var argument in Visible(command.Arguments))
+        foreach (var argument in ExcludeHidden(command.Arguments))
         {
             var value = argument.HasDefaultValue ? argument.GetDefaultValue() : null;
-            Item(argument.HelpName ?? argument.Name, argument.Description + DefaultNote(value));
+            AppendItem(argument.HelpName ?? argument.Name, argument.Description + FormatDefault(value));
         }
 
-        foreach (var option in Visible(command.Options))
+        foreach (var option in ExcludeHidden(command.Options))
         {
             var names = option.Aliases.Where(alias => alias.StartsWith('-')).Order().Append(option.Name);
             var value = option.HasDefaultValue ? option.GetDefaultValue() : null;
-            Item(string.Join(", ", names) + ValueOf(option), option.Description + DefaultNote(value));
+            AppendItem(
+                string.Join(", ", names) + FormatValuePlaceholder(option), option.Description + FormatDefault(value));
         }
     }
 
-    private static string UsageOf(Argument argument)
+    private static string FormatUsage(Argument argument)
     {
         var name = (argument.HelpName ?? argument.Name) + (argument.Arity.MaximumNumberOfValues > 1 ? "..." : "");
         return argument.Arity.MinimumNumberOfValues == 0 ? $"[{name}]" : name;
     }
 
     /// <summary>Returns the placeholder for an option's value, with a leading space; empty for a flag.</summary>
-    private static string ValueOf(Option option) =>
+    private static string FormatValuePlaceholder(Option option) =>
         option.ValueType == typeof(bool) || option.Arity.MaximumNumberOfValues == 0
             ? ""
             : $" {option.HelpName ?? option.Name.TrimStart('-').ToUpperInvariant()}";
 
-    private static string DefaultNote(object? value) => value switch
+    private static string FormatDefault(object? value) => value switch
     {
         null or false or "" or Array { Length: 0 } => "",
-        Array values => DefaultNote(string.Join(' ', values.Cast<object>())),
-        Enum choice => DefaultNote(choice.ToString().ToLowerInvariant()),
+        Array values => FormatDefault(string.Join(' ', values.Cast<object>())),
+        Enum choice => FormatDefault(choice.ToString().ToLowerInvariant()),
         _ => string.Create(CultureInfo.InvariantCulture, $" (default: {value})"),
     };
 
-    private void Section(string title) => _text.Append($".SH {title}\n");
+    private void AppendSection(string title) => _text.Append($".SH {title}\n");
 
     // \& keeps a leading dot from being read as a request.
-    private void Paragraph(string text) => _text.Append($".PP\n\\&{Escape(text)}\n");
+    private void AppendParagraph(string text) => _text.Append($".PP\n\\&{Escape(text)}\n");
 
-    private void Item(string term, string? text) => _text.Append($".TP\n\\fB{Escape(term)}\\fR\n\\&{Escape(text)}\n");
+    private void AppendItem(string term, string? text) =>
+        _text.Append($".TP\n\\fB{Escape(term)}\\fR\n\\&{Escape(text)}\n");
 
     /// <summary>
     /// Escapes text for roff. Hyphens and quotes stay ASCII, so that they can be pasted into a shell.
@@ -167,6 +172,6 @@ internal sealed class ManPage
     private static string Escape(string? text) => (text ?? "")
         .Replace("\\", "\\e").Replace("-", "\\-").Replace("'", "\\(aq").Replace("\n", "\n.br\n\\&");
 
-    private static IEnumerable<T> Visible<T>(IEnumerable<T> symbols) where T : Symbol =>
+    private static IEnumerable<T> ExcludeHidden<T>(IEnumerable<T> symbols) where T : Symbol =>
         symbols.Where(symbol => !symbol.Hidden);
 }

@@ -13,27 +13,27 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     // The p99 of the baseline failover, by number of nodes.
-    private readonly Dictionary<int, TimeSpan> _quiet = [];
+    private readonly Dictionary<int, TimeSpan> _baselineBySize = [];
 
-    public GrayRow Run(GrayCell cell) => new(cell, RunAll(cell), QuietFailover(cell.Nodes));
+    public GrayRow Run(GrayCell cell) => new(cell, RunAllSeeds(cell), GetBaselineFailover(cell.Nodes));
 
     /// <summary>The p99 of the failover in a cluster of that size without a degraded node.</summary>
-    public TimeSpan QuietFailover(int nodes)
+    public TimeSpan GetBaselineFailover(int nodes)
     {
-        if (_quiet.TryGetValue(nodes, out var failover)) return failover;
-        var cell = new GrayCell(GrayWay.Quiet, IsCoordinator: false, nodes);
-        var baseline = new GrayRow(cell, RunAll(cell), TimeSpan.Zero).Failover(percentile: 99);
-        _quiet[nodes] = baseline;
+        if (_baselineBySize.TryGetValue(nodes, out var failover)) return failover;
+        var cell = new GrayCell(GrayWay.Baseline, IsCoordinator: false, nodes);
+        var baseline = new GrayRow(cell, RunAllSeeds(cell), TimeSpan.Zero).GetFailoverPercentile(percentile: 99);
+        _baselineBySize[nodes] = baseline;
         return baseline;
     }
 
-    private List<GrayRun> RunAll(GrayCell cell)
+    private List<GrayRun> RunAllSeeds(GrayCell cell)
     {
-        var scenario = EmbeddedScenario.Parse(cell.Write(seeds, Timeout), cell.Name);
+        var scenario = EmbeddedScenario.Parse(cell.ToScenarioText(seeds, Timeout), cell.Name);
         var options = new RunOptions { StopAtFailure = false };
         var runs = new List<GrayRun>();
         SeedSweep.Run(
-            scenario, seeds.All(), options, Environment.ProcessorCount, run => runs.Add(GrayRun.Of(run)),
+            scenario, seeds.All(), options, Environment.ProcessorCount, run => runs.Add(GrayRun.FromResult(run)),
             () => progress.Advance(cell.Name), stop);
         return runs;
     }

@@ -9,20 +9,20 @@ internal static class GrayPage
 {
     public static void Write(IReadOnlyList<GrayRow> rows, TextWriter page)
     {
-        var held = $"{rows.Count(row => row.Holds)} of {rows.Count} cells hold";
+        var summary = $"{rows.Count(row => row.MeetsBounds)} of {rows.Count} cells hold";
         page.WriteLine($"""
             # A node is degraded while another one dies
 
             Made by `ocf sim matrix`. For 90 seconds a node is degraded in one way, and it boots again whenever it is
-            fenced. After 30 seconds another node dies, with the only resource. {held}, with
+            fenced. After 30 seconds another node dies, with the only resource. {summary}, with
             {rows[0].Runs.Count} seeds each. A cell holds if
 
             - the p99 of the failover is at most one second above that of a cluster without a degraded node, where the
               healthy nodes are a majority. Among three nodes they are not and may need the degraded node. There it is
               at most 90 s, half a minute after that node is healthy again,
-            - at most {GrayCell.DefaultViews} views of two or more members are installed in a run: six a minute while
+            - at most {GrayCell.MaxViewsWithMajority} views of two or more members are installed in a run: six a minute while
               the node is degraded, and three for the start, the death of a node and the return of the degraded
-              one. In a cluster of three there may be {GrayCell.ViewsWithoutMajority}, and
+              one. In a cluster of three there may be {GrayCell.MaxViewsWithoutMajority}, and
             - no healthy node is fenced and no invariant is broken.
 
             ## The p99 of the failover
@@ -43,9 +43,9 @@ internal static class GrayPage
             """);
         foreach (var row in rows)
             page.WriteLine(
-                $"| {row.Cell.Name} | {row.WorstSeed} | {Seconds(row.Failover(50))} | {Seconds(row.Failover(99))} " +
-                $"| {Seconds(row.Failover(100))} | {Seconds(row.Failover(99) - row.Quiet)} | {row.MostViews} " +
-                $"| {Words.Count(row.HealthyFenced, "run")} | {row.WhyNot} |");
+                $"| {row.Cell.Name} | {row.WorstSeed} | {FormatSeconds(row.GetFailoverPercentile(50))} | {FormatSeconds(row.GetFailoverPercentile(99))} " +
+                $"| {FormatSeconds(row.GetFailoverPercentile(100))} | {FormatSeconds(row.GetFailoverPercentile(99) - row.Baseline)} | {row.MaxViewCount} " +
+                $"| {HumanFormat.Count(row.HealthyFencedRuns, "run")} | {row.MissedRequirements} |");
     }
 
     /// <summary>
@@ -56,20 +56,21 @@ internal static class GrayPage
         var columns = rows.Select(row => (row.Cell.Nodes, row.Cell.Role)).Distinct().ToArray();
         page.WriteLine($"| degraded | {string.Join(" | ", columns.Select(each => $"{each.Role} of {each.Nodes}"))} |");
         page.WriteLine($"|---|{string.Concat(columns.Select(_ => "---|"))}");
-        foreach (var way in rows.GroupBy(row => row.Cell.Way.Name))
+        foreach (var degradation in rows.GroupBy(row => row.Cell.Degradation.Name))
         {
-            var cells = columns.Select(each => way.FirstOrDefault(row => (row.Cell.Nodes, row.Cell.Role) == each));
-            page.WriteLine($"| {way.Key} | {string.Join(" | ", cells.Select(Overview))} |");
+            var cells =
+                columns.Select(each => degradation.FirstOrDefault(row => (row.Cell.Nodes, row.Cell.Role) == each));
+            page.WriteLine($"| {degradation.Key} | {string.Join(" | ", cells.Select(FormatOverviewCell))} |");
         }
     }
 
-    private static string Overview(GrayRow? row)
+    private static string FormatOverviewCell(GrayRow? row)
     {
         if (row is null) return "";
-        var failover = Seconds(row.Failover(99));
-        return row.Holds ? failover : $"**{failover}**";
+        var failover = FormatSeconds(row.GetFailoverPercentile(99));
+        return row.MeetsBounds ? failover : $"**{failover}**";
     }
 
-    private static string Seconds(TimeSpan span) =>
+    private static string FormatSeconds(TimeSpan span) =>
         span.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture) + " s";
 }

@@ -16,36 +16,37 @@ internal static class GrayReport
     /// </summary>
     public static void WriteMisses(IReadOnlyList<GrayRow> rows, TextWriter writer)
     {
-        foreach (var row in rows.Where(row => !row.Holds))
+        foreach (var row in rows.Where(row => !row.MeetsBounds))
         {
-            var run = new CommandText("sim run", $"cells/{row.Cell.Name}.yaml").RepeatSeed(row.WorstSeed);
-            writer.WriteLine($"{row.Cell.Name}: {row.WhyNot}");
-            writer.WriteLine($"  {CommandText.Program} sim matrix --only {row.Cell.Name} --write cells && {run}");
+            var runCommand = new CommandText("sim run", $"cells/{row.Cell.Name}.yaml").RepeatSeed(row.WorstSeed);
+            writer.WriteLine($"{row.Cell.Name}: {row.MissedRequirements}");
+            writer.WriteLine(
+                $"  {CommandText.Program} sim matrix --only {row.Cell.Name} --write cells && {runCommand}");
         }
 
-        writer.WriteLine($"{rows.Count(row => row.Holds)} of {Words.Count(rows.Count, "cell")} hold");
+        writer.WriteLine($"{rows.Count(row => row.MeetsBounds)} of {HumanFormat.Count(rows.Count, "cell")} hold");
     }
 
     public static void WriteCsv(IEnumerable<GrayRow> rows, TextWriter writer) =>
-        CsvTable.Write(Header, rows.Select(CellsOf), writer);
+        CsvTable.Write(Header, rows.Select(FormatCsvRow), writer);
 
-    private static string[] CellsOf(GrayRow row) =>
+    private static string[] FormatCsvRow(GrayRow row) =>
     [
-        row.Cell.Way.Name,
+        row.Cell.Degradation.Name,
         row.Cell.Role,
         Cell(row.Cell.Nodes),
         Cell(row.Runs.Count),
-        Seconds(row.Failover(50)),
-        Seconds(row.Failover(99)),
-        Seconds(row.Failover(100)),
-        Seconds(row.Quiet),
-        Seconds(row.Bound),
-        Cell(row.MostViews),
-        Cell(row.HealthyFenced),
-        row.Broken,
-        row.Holds ? "yes" : "no",
+        FormatSeconds(row.GetFailoverPercentile(50)),
+        FormatSeconds(row.GetFailoverPercentile(99)),
+        FormatSeconds(row.GetFailoverPercentile(100)),
+        FormatSeconds(row.Baseline),
+        FormatSeconds(row.Bound),
+        Cell(row.MaxViewCount),
+        Cell(row.HealthyFencedRuns),
+        row.BrokenInvariants,
+        row.MeetsBounds ? "yes" : "no",
         Cell(row.WorstSeed),
     ];
 
-    private static string Seconds(TimeSpan span) => Cell(span.TotalSeconds, "F3");
+    private static string FormatSeconds(TimeSpan span) => Cell(span.TotalSeconds, "F3");
 }

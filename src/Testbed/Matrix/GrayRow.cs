@@ -3,42 +3,46 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>Aggregates the runs of one cell, and checks them against the cell's bounds.</summary>
-/// <param name="Quiet">The p99 of the failover in a cluster of this size without a degraded node.</param>
-internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeSpan Quiet)
+/// <param name="Baseline">The p99 of the failover in a cluster of this size without a degraded node.</param>
+internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeSpan Baseline)
 {
-    private readonly long[] _failovers = [.. Runs.Select(run => run.Failover.Ticks).Order()];
+    private readonly long[] _sortedFailoverTicks = [.. Runs.Select(run => run.Failover.Ticks).Order()];
 
-    public TimeSpan Bound => Cell.BoundFor(Quiet);
+    public TimeSpan Bound => Cell.GetFailoverBound(Baseline);
 
-    public long MostViews => Runs.Max(run => run.Views);
+    public long MaxViewCount => Runs.Max(run => run.Views);
 
     /// <summary>Runs in which a healthy node was fenced.</summary>
-    public int HealthyFenced => Runs.Count(run => run.IsHealthyNodeFenced);
+    public int HealthyFencedRuns => Runs.Count(run => run.IsHealthyNodeFenced);
 
     /// <summary>The standing invariants that were broken.</summary>
-    public string Broken => string.Join(' ', Runs.Select(run => run.Broken).Where(id => id != "").Distinct().Order());
+    public string BrokenInvariants =>
+        string.Join(' ', Runs.Select(run => run.BrokenInvariant).Where(id => id != "").Distinct().Order());
 
-    public bool Holds => WhyNot == "";
+    public bool MeetsBounds => MissedRequirements == "";
 
     /// <summary>The requirements that the cell missed, worst first; empty if it meets them all.</summary>
-    public string WhyNot => string.Join(", ", Misses());
+    public string MissedRequirements => string.Join(", ", DescribeMisses());
 
     /// <summary>The seed of the run that best shows the missed requirement.</summary>
     public ulong WorstSeed => Runs
         .OrderByDescending(run => run.IsHealthyNodeFenced)
-        .ThenByDescending(run => run.Broken != "")
-        .ThenByDescending(run => Failover(99) > Bound ? run.Failover.Ticks : run.Views)
+        .ThenByDescending(run => run.BrokenInvariant != "")
+        .ThenByDescending(run => GetFailoverPercentile(99) > Bound ? run.Failover.Ticks : run.Views)
         .First().Seed;
 
-    public TimeSpan Failover(int percentile) => new(LimitJudge.Percentile(_failovers, percentile));
+    public TimeSpan GetFailoverPercentile(int percentile) =>
+        new(LimitJudge.Percentile(_sortedFailoverTicks, percentile));
 
-    private IEnumerable<string> Misses()
+    private IEnumerable<string> DescribeMisses()
     {
-        if (HealthyFenced > 0) yield return $"a healthy node fenced in {Words.Count(HealthyFenced, "run")}";
-        if (Broken != "") yield return $"broken: {Broken}";
-        if (Failover(99) > Bound) yield return $"failover {Words.Exact(Rounded(Failover(99) - Bound))} too long";
-        if (MostViews > Cell.MaxViews) yield return Words.Count(MostViews, "view");
+        if (HealthyFencedRuns > 0)
+            yield return $"a healthy node fenced in {HumanFormat.Count(HealthyFencedRuns, "run")}";
+        if (BrokenInvariants != "") yield return $"broken: {BrokenInvariants}";
+        if (GetFailoverPercentile(99) > Bound)
+            yield return $"failover {HumanFormat.ExactDuration(RoundToTenths(GetFailoverPercentile(99) - Bound))} too long";
+        if (MaxViewCount > Cell.MaxViews) yield return HumanFormat.Count(MaxViewCount, "view");
     }
 
-    private static TimeSpan Rounded(TimeSpan span) => TimeSpan.FromSeconds(Math.Round(span.TotalSeconds, 1));
+    private static TimeSpan RoundToTenths(TimeSpan span) => TimeSpan.FromSeconds(Math.Round(span.TotalSeconds, 1));
 }

@@ -8,11 +8,12 @@ namespace Ocf.Cli;
 /// The time from the death of the other node until its resource runs again, or until the run gave up waiting.
 /// </param>
 /// <param name="Views">Views of two or more members that were installed in the whole run.</param>
-/// <param name="Broken">The first standing invariant that was broken or left open, or empty.</param>
-internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsHealthyNodeFenced, string Broken)
+/// <param name="BrokenInvariant">The first standing invariant that was broken or left open, or empty.</param>
+internal sealed record GrayRun(
+    ulong Seed, TimeSpan Failover, long Views, bool IsHealthyNodeFenced, string BrokenInvariant)
 {
     /// <summary>Extracts the figures from a run. The ids are those of the scenario template <c>gray.yaml</c>.</summary>
-    public static GrayRun Of(RunResult run)
+    public static GrayRun FromResult(RunResult run)
     {
         var recoveredAt = run.Claims.Single(result => result.Claim.Id == "failover").At;
         var diedAt = run.Deeds.First(action => action.Step.Id == "lost").At;

@@ -7,7 +7,7 @@ internal sealed record GrayWay(string Name, string Fault)
     /// <summary>
     /// The baseline without a degraded node. Its fault only sets the link properties that every node has anyway.
     /// </summary>
-    public static GrayWay Quiet { get; } = new("quiet", "link: {from: SICK, loss: 0%}, for: 90s");
+    public static GrayWay Baseline { get; } = new("quiet", "link: {from: SICK, loss: 0%}, for: 90s");
 
     public static IReadOnlyList<GrayWay> All { get; } =
     [

@@ -11,7 +11,7 @@ internal static class MatrixCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var seeds = SeedOptions.Many();
+        var seeds = SeedOptions.CreateSeedsOption();
         seeds.Description = "Run each cell with these seeds (default: 1..100)";
         var only = new Option<string>("--only")
         {
@@ -39,10 +39,10 @@ internal static class MatrixCommand
             var name = parsed.GetValue(only) ?? "";
             GrayCell[] cells = [.. GrayCell.All.Where(cell => cell.Name.Contains(name))];
             if (cells.Length == 0) throw new CommandFailure(ExitCode.Usage, $"no cell has '{name}' in its name");
-            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(First: 1, Count: 100)]);
+            var seedSet = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(First: 1, Count: 100)]);
             return Task.FromResult(parsed.GetValue(write) is { } target
-                ? WriteScenarios(cells, asked, target, terminal, stop)
-                : Run(cells, asked, parsed.GetValue(folder) ?? ".", terminal, stop));
+                ? WriteScenarios(cells, seedSet, target, terminal, stop)
+                : Run(cells, seedSet, parsed.GetValue(folder) ?? ".", terminal, stop));
         });
         return command;
     }
@@ -50,7 +50,7 @@ internal static class MatrixCommand
     private static int Run(GrayCell[] cells, SeedSet seeds, string folder, Terminal terminal, CancellationToken stop)
     {
         var rows = new List<GrayRow>();
-        using (var progress = Progress(cells, cells.Length, seeds, terminal))
+        using (var progress = CreateProgressLine(cells, cells.Length, seeds, terminal))
         {
             var matrix = new GrayMatrix(seeds, progress, stop);
             foreach (var cell in cells) rows.Add(matrix.Run(cell));
@@ -62,7 +62,7 @@ internal static class MatrixCommand
         TextFile.Save(table, writer => GrayReport.WriteCsv(rows, writer));
         TextFile.Save(page, writer => GrayPage.Write(rows, writer));
         terminal.Error.WriteLine($"wrote {table} and {page}");
-        return rows.All(row => row.Holds) ? ExitCode.Success : ExitCode.ClaimFailed;
+        return rows.All(row => row.MeetsBounds) ? ExitCode.Success : ExitCode.ClaimFailed;
     }
 
     /// <summary>
@@ -72,22 +72,23 @@ internal static class MatrixCommand
     private static int WriteScenarios(
         GrayCell[] cells, SeedSet seeds, string folder, Terminal terminal, CancellationToken stop)
     {
-        using var progress = Progress(cells, running: 0, seeds, terminal);
+        using var progress = CreateProgressLine(cells, cellsToRun: 0, seeds, terminal);
         var matrix = new GrayMatrix(seeds, progress, stop);
         foreach (var cell in cells)
         {
-            var bound = cell.BoundFor(matrix.QuietFailover(cell.Nodes));
-            TextFile.Save(Path.Combine(folder, $"{cell.Name}.yaml"), writer => writer.Write(cell.Write(seeds, bound)));
+            var bound = cell.GetFailoverBound(matrix.GetBaselineFailover(cell.Nodes));
+            TextFile.Save(
+                Path.Combine(folder, $"{cell.Name}.yaml"), writer => writer.Write(cell.ToScenarioText(seeds, bound)));
         }
 
-        terminal.Error.WriteLine($"wrote {Words.Count(cells.Length, "scenario")} to {folder}");
+        terminal.Error.WriteLine($"wrote {HumanFormat.Count(cells.Length, "scenario")} to {folder}");
         return ExitCode.Success;
     }
 
     /// <summary>Creates a progress line that counts the runs of the cells, and of one baseline for each size.</summary>
-    private static ProgressLine Progress(GrayCell[] cells, int running, SeedSet seeds, Terminal terminal)
+    private static ProgressLine CreateProgressLine(GrayCell[] cells, int cellsToRun, SeedSet seeds, Terminal terminal)
     {
         var baselines = cells.Select(cell => cell.Nodes).Distinct().Count();
-        return new ProgressLine(terminal, (running + baselines) * (long)seeds.Count);
+        return new ProgressLine(terminal, (cellsToRun + baselines) * (long)seeds.Count);
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 /// Simulates the hypothetical events of <c>ocf simulate --over-time</c>, and reports their outcome: downtimes, fenced
 /// nodes and the final placement.
 /// </summary>
-internal sealed class Aftermath : IAftermath
+internal sealed class Aftermath : ISimulationReport
 {
     /// <summary>Limits the listed events, because a resource that fails repeatedly would fill the screen.</summary>
     private const int MaxEvents = 100;
@@ -20,7 +20,7 @@ internal sealed class Aftermath : IAftermath
     private readonly List<(TimeSpan After, string Text)> _events = [];
     // For each resource group, by its index: the nodes that serve it now, and its downtime so far.
     private readonly (NodeSet On, TimeSpan Down)[] _services;
-    private TimeSpan _countedTo = SupposedScenario.EventsAt;
+    private TimeSpan _downtimeCountedUntil = SupposedScenario.EventsAt;
     private NodeSet _fenced;
 
     public Aftermath(Scenario scenario)
@@ -30,28 +30,29 @@ internal sealed class Aftermath : IAftermath
         var run = ScenarioRunner.Run(
             scenario, seed: 1, new RunOptions { StopAtFailure = false, OnKeyEvent = OnKeyEvent });
         if (run.Bug != "") throw new InvalidOperationException(run.Bug);
-        CountTo(SupposedScenario.End);
+        AccumulateDowntime(SupposedScenario.End);
     }
 
     /// <summary>The groups that the configuration wants to run.</summary>
-    private IEnumerable<ResourceGroup> Wanted => _cluster.Groups.Where(group => group.Started);
+    private IEnumerable<ResourceGroup> EnabledGroups => _cluster.Groups.Where(group => group.Started);
 
     public void WriteText(TextWriter output)
     {
         output.WriteLine();
-        output.WriteLine($"Over Time ({Words.Exact(RehearsedCluster.LeastTimeout)} in the simulator):");
-        foreach (var (after, text) in _events) output.WriteLine($"  * {Rehearsal.Seconds(after),7}  {text}");
+        output.WriteLine($"Over Time ({HumanFormat.ExactDuration(RehearsedCluster.BaseTimeout)} in the simulator):");
+        foreach (var (after, text) in _events) output.WriteLine($"  * {Rehearsal.FormatSeconds(after),7}  {text}");
         if (_events.Count == MaxEvents) output.WriteLine("  * and more");
         output.WriteLine();
         output.WriteLine("In the End:");
-        output.WriteLine($"  * Fenced: {(_fenced.IsEmpty ? "no node" : string.Join(' ', Names(_fenced)))}");
-        foreach (var service in Wanted)
+        output.WriteLine($"  * Fenced: {(_fenced.IsEmpty ? "no node" : string.Join(' ', GetNames(_fenced)))}");
+        foreach (var service in EnabledGroups)
         {
             var (on, down) = _services[service.Index];
             var role = service.CloneOptions is { IsPromotable: true } ? "Promoted" : "Started";
-            var time = down == TimeSpan.Zero ? "never down" : $"down for {Rehearsal.Seconds(down)}";
-            var end = on.IsEmpty ? "DOWN until repaired" : $"{role} {string.Join(' ', Names(on))}, {time}";
-            output.WriteLine($"  * {service.Id}: {end}");
+            var downtimeText = down == TimeSpan.Zero ? "never down" : $"down for {Rehearsal.FormatSeconds(down)}";
+            var finalState =
+                on.IsEmpty ? "DOWN until repaired" : $"{role} {string.Join(' ', GetNames(on))}, {downtimeText}";
+            output.WriteLine($"  * {service.Id}: {finalState}");
         }
     }
 
@@ -60,7 +61,7 @@ internal sealed class Aftermath : IAftermath
         json.WriteStartObject("overTime");
         WriteNames(json, "fenced", _fenced);
         json.WriteStartArray("services");
-        foreach (var service in Wanted)
+        foreach (var service in EnabledGroups)
         {
             json.WriteStartObject();
             json.WriteString("id", service.Id);
@@ -73,51 +74,51 @@ internal sealed class Aftermath : IAftermath
         json.WriteEndObject();
     }
 
-    private void OnKeyEvent(KeyEvent change, IFacts facts)
+    private void OnKeyEvent(KeyEvent keyEvent, IFacts facts)
     {
-        var at = TimeSpan.FromTicks(change.Time);
+        var at = TimeSpan.FromTicks(keyEvent.Time);
         if (at >= SupposedScenario.End) return;
         if (at >= SupposedScenario.EventsAt)
         {
-            CountTo(at);
-            var subject = change.Node is { } node ? $"{_cluster.NameOf(node)} " : "";
+            AccumulateDowntime(at);
+            var subject = keyEvent.Node is { } node ? $"{_cluster.NameOf(node)} " : "";
             // A power cut is reported for both the machine and its process, so skip the duplicate.
-            var line = (at - SupposedScenario.EventsAt, subject + change.Text);
+            var line = (at - SupposedScenario.EventsAt, subject + keyEvent.Text);
             if (_events.Count < MaxEvents && _events.LastOrDefault() != line) _events.Add(line);
             foreach (var each in facts.Nodes)
                 if (facts.Fenced(each))
                     _fenced += each;
         }
 
-        foreach (var group in _cluster.Groups) _services[group.Index].On = ServedOn(group, facts);
+        foreach (var group in _cluster.Groups) _services[group.Index].On = GetServingNodes(group, facts);
     }
 
     /// <summary>Adds the time since the last call to the downtime of each service that runs nowhere.</summary>
-    private void CountTo(TimeSpan at)
+    private void AccumulateDowntime(TimeSpan at)
     {
         for (var i = 0; i < _services.Length; i++)
             if (_services[i].On.IsEmpty)
-                _services[i].Down += at - _countedTo;
-        _countedTo = at;
+                _services[i].Down += at - _downtimeCountedUntil;
+        _downtimeCountedUntil = at;
     }
 
     /// <summary>
     /// Returns the nodes on which all members of the group run. For a promotable clone, only the promoted instance
     /// counts.
     /// </summary>
-    private static NodeSet ServedOn(ResourceGroup group, IFacts facts)
+    private static NodeSet GetServingNodes(ResourceGroup group, IFacts facts)
     {
         var candidates =
             group.CloneOptions is { IsPromotable: true } ? facts.PromotedOn(group.Members[^1].Index) : facts.Nodes;
         return group.Members.Aggregate(candidates, (nodes, member) => nodes & facts.ActiveOn(member.Index));
     }
 
-    private string[] Names(NodeSet nodes) => nodes.Select(_cluster.NameOf);
+    private string[] GetNames(NodeSet nodes) => nodes.Select(_cluster.NameOf);
 
     private void WriteNames(Utf8JsonWriter json, string key, NodeSet nodes)
     {
         json.WriteStartArray(key);
-        foreach (var name in Names(nodes)) json.WriteStringValue(name);
+        foreach (var name in GetNames(nodes)) json.WriteStringValue(name);
         json.WriteEndArray();
     }
 }

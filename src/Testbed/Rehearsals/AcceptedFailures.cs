@@ -20,40 +20,41 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
     /// <exception cref="CommandFailure">A line is malformed, or names what the cluster does not have.</exception>
     public static AcceptedFailures Read(string path, ClusterConfiguration cluster)
     {
-        string[] services = [.. RehearsedService.In(cluster).Select(each => each.Id)];
+        string[] services = [.. RehearsedService.ListFor(cluster).Select(each => each.Id)];
         string[] faults =
             [.. RehearsedFault.For(cluster).Select(each => each.Name), RehearsalSwarm.Name, FailureLine.AnyFault];
         var lines = Encoding.UTF8.GetString(InputFiles.ReadBytes(path)).TrimStart('\uFEFF').Split('\n');
-        var read = new List<Acceptance>();
+        var acceptances = new List<Acceptance>();
         foreach (var (i, parts) in lines.Select(line => line.Split('#', 2, StringSplitOptions.TrimEntries)).Index())
         {
             if (parts[0] == "") continue;
             var words = parts[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
             var place = $"{path}:{i + 1}";
-            if (MistakeIn(words, services, faults) is { } mistake)
-                throw new CommandFailure(ExitCode.Usage, $"{place}: {mistake}");
-            read.Add(new Acceptance(new(words[0], words[1], words[2]), parts.ElementAtOrDefault(1) ?? "", place));
+            if (FindError(words, services, faults) is { } error)
+                throw new CommandFailure(ExitCode.Usage, $"{place}: {error}");
+            acceptances.Add(
+                new Acceptance(new(words[0], words[1], words[2]), parts.ElementAtOrDefault(1) ?? "", place));
         }
 
-        return new AcceptedFailures(read);
+        return new AcceptedFailures(acceptances);
     }
 
-    public IEnumerable<Acceptance> Covering(FailureLine found) =>
-        _bySubject[found.Subject].Where(each => each.Line.Covers(found));
+    public IEnumerable<Acceptance> FindAcceptances(FailureLine failure) =>
+        _bySubject[failure.Subject].Where(each => each.Line.Covers(failure));
 
-    public bool Covers(FailureLine found) => Covering(found).Any();
+    public bool Covers(FailureLine failure) => FindAcceptances(failure).Any();
 
     /// <summary>Returns an error message for the words of a line, or null if they are valid.</summary>
-    private static string? MistakeIn(string[] words, string[] services, string[] faults) => words switch
+    private static string? FindError(string[] words, string[] services, string[] faults) => words switch
     {
         // A line may name an invariant that random faults violate, such as S1 or L2, instead of a service.
         [['S' or 'L', >= '0' and <= '9', ..], RehearsalSwarm.Name, FailureLine.Unsafe] => null,
-        [var service, var fault, var outcome] => Unknown(service, services, "service")
-            ?? Unknown(fault, faults, "fault") ?? Unknown(outcome, FailureLine.Outcomes, "outcome"),
+        [var service, var fault, var outcome] => CheckKnown(service, services, "service")
+            ?? CheckKnown(fault, faults, "fault") ?? CheckKnown(outcome, FailureLine.Outcomes, "outcome"),
         _ => $"a line is SERVICE FAULT OUTCOME, such as '{services[0]} power down'; '-o failures' prints such lines",
     };
 
-    private static string? Unknown(string word, string[] known, string kind) => known.Contains(word)
+    private static string? CheckKnown(string word, string[] known, string kind) => known.Contains(word)
         ? null
         : $"this rehearsal has no {kind} '{word}'.{Suggestion.Hint(word, known, $"{kind}s")}";
 }

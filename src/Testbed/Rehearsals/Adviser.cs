@@ -41,14 +41,14 @@ internal sealed class Adviser(
     /// <summary>
     /// The smallest reduction in downtime that is worth a change. The reduction must also be at least a third.
     /// </summary>
-    public static readonly TimeSpan LeastGain = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan MinDowntimeGain = TimeSpan.FromSeconds(15);
 
     private readonly Remedies _remedies = new(cluster, origin);
-    private readonly Ownership? _ownership = origin is null ? null : new(origin, cluster);
+    private readonly FindingAttributor? _ownership = origin is null ? null : new(origin, cluster);
 
     // These caches are keyed by Remedy.Key.
     private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
-    private readonly Dictionary<string, RehearsedCluster?> _changed = [];
+    private readonly Dictionary<string, RehearsedCluster?> _changedClusters = [];
     private readonly Dictionary<string, bool> _isHarmless = [];
 
     /// <summary>
@@ -57,11 +57,11 @@ internal sealed class Adviser(
     /// </summary>
     public List<Advice> Advise()
     {
-        List<Advice> advice = [.. ForIdle([.. rows.Where(row => row.WorstOutage is null)])];
+        List<Advice> advice = [.. AdviseOnIdleServices([.. rows.Where(row => row.WorstOutage is null)])];
         var problems = rows
-            .Where(row => row.WorstOutage is not null && (row.HasTrouble || row.Worst > LeastGain))
+            .Where(row => row.WorstOutage is not null && (row.HasFailed || row.WorstDowntime > MinDowntimeGain))
             .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, row.WorstOutage?.Broken is null));
-        advice.AddRange(problems.SelectMany(same => Advise([.. same])));
+        advice.AddRange(problems.SelectMany(relatedRows => Advise([.. relatedRows])));
         return advice;
     }
 
@@ -74,18 +74,18 @@ internal sealed class Adviser(
         foreach (var remedy in _remedies.ForRandomFaults(failure.Service))
         {
             if (Apply(remedy) is not { } changed) continue;
-            var again = new RehearsalSwarm(changed, runner.Seeds, cluster.AtRest);
+            var swarm = new RehearsalSwarm(changed, runner.Seeds, cluster.SettleTime);
             var seeds = runner.Seeds.All().Union(failure.Seeds).ToList();
-            runner.Run(again, seeds, seeds.Count, $"trying: {remedy.Text}");
-            if (again.Failures.TrueForAll(each => each.Name != failure.Name) && IsHarmless(remedy, changed))
+            runner.Run(swarm, seeds, seeds.Count, $"trying: {remedy.Text}");
+            if (swarm.Failures.TrueForAll(each => each.Name != failure.Name) && IsHarmless(remedy, changed))
                 return failure with
                 {
                     Remedy =
-                        $"{Advice.Describe(remedy.Text, rejected: [])} With that it happens in 0 of {again.Runs} runs.",
+                        $"{Advice.Describe(remedy.Text, rejected: [])} With that it happens in 0 of {swarm.Runs} runs.",
                     Change = remedy.Text,
                     Fixes = remedy.Fixes,
-                    Whose = _ownership?.Of(failure, remedy),
-                    Commands = CommandsOf(remedy),
+                    Attribution = _ownership?.Attribute(failure, remedy),
+                    Commands = GetCommands(remedy),
                 };
             rejected.Add(remedy.Text);
         }
@@ -93,77 +93,80 @@ internal sealed class Adviser(
         return failure with
         {
             Remedy = Advice.Describe(change: null, rejected),
-            Whose = _ownership?.Of(failure, remedy: null),
+            Attribution = _ownership?.Attribute(failure, remedy: null),
         };
     }
 
     /// <summary>Advises on services that never ran. A remedy helps if it makes the service run.</summary>
-    private IEnumerable<Advice> ForIdle(List<RehearsalRow> idle)
+    private IEnumerable<Advice> AdviseOnIdleServices(List<RehearsalRow> idle)
     {
         List<Remedy> remedies = idle.Count == 0 ? [] : [.. _remedies.For(idle)];
         return from row in idle
-               let helpful = remedies.Find(each => Apply(each)?.Running.Any(it => it.Id == row.Service.Id) == true)
-               select AdviceOf(
-                   row, after: null, helpful, remedies.TakeWhile(each => each != helpful).Select(it => it.Text));
+               let helpful =
+                   remedies.Find(each => Apply(each)?.RunningServices.Any(item => item.Id == row.Service.Id) == true)
+               select CreateAdvice(
+                   row, after: null, helpful, remedies.TakeWhile(each => each != helpful).Select(item => item.Text));
     }
 
     /// <summary>
     /// Builds the advice for a row. A problem that only Ocf has gets no commands for the Pacemaker cluster.
     /// </summary>
-    private Advice AdviceOf(RehearsalRow before, RehearsalRow? after, Remedy? remedy, IEnumerable<string> rejected)
+    private Advice CreateAdvice(RehearsalRow before, RehearsalRow? after, Remedy? remedy, IEnumerable<string> rejected)
     {
-        var whose = _ownership?.Of(before, remedy);
+        var attribution = _ownership?.Attribute(before, remedy);
         return new Advice(before, after, remedy?.Text, [.. rejected])
         {
-            Whose = whose,
+            Whose = attribution,
             Fixes = remedy?.Fixes ?? [],
-            Commands = remedy is null || whose?.Owner == FindingOwner.OnlyOcf ? [] : CommandsOf(remedy),
+            Commands = remedy is null || attribution?.Owner == FindingOwner.OnlyOcf ? [] : GetCommands(remedy),
         };
     }
 
-    private IReadOnlyList<string> CommandsOf(Remedy remedy)
+    private IReadOnlyList<string> GetCommands(Remedy remedy)
     {
         if (origin is null) return [];
-        if (_commands.TryGetValue(remedy.Key, out var known)) return known;
-        var commands = new FixCommands(origin).Of(remedy.Fixes);
+        if (_commands.TryGetValue(remedy.Key, out var cached)) return cached;
+        var commands = new FixCommands(origin).Translate(remedy.Fixes);
         _commands[remedy.Key] = commands;
         return commands;
     }
 
     /// <summary>Tries the remedies for rows of one fault, and removes from the list each row that is helped.</summary>
-    private IEnumerable<Advice> Advise(List<RehearsalRow> open)
+    private IEnumerable<Advice> Advise(List<RehearsalRow> unresolved)
     {
         var rejected = new List<string>();
         // Try changes that are already advised first, because they cost the administrator nothing more.
-        foreach (var remedy in _remedies.For(open).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key)).ToList())
+        foreach (var remedy in _remedies.For(unresolved).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key))
+            .ToList())
         {
-            if (open.Count == 0 || Apply(remedy) is not { } changed) continue;
+            if (unresolved.Count == 0 || Apply(remedy) is not { } changed) continue;
             // Try the worst seed alone first, because a trial with all seeds is expensive.
-            var worst = open.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
-            var helps = Improved(open, changed, Only(worst), phase: "").Count > 0;
+            var worstSeed = unresolved.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
+            var helps = FindImprovedRows(unresolved, changed, SingleSeed(worstSeed), phase: "").Count > 0;
             var isHarmful = helps && !IsHarmless(remedy, changed);
             List<(RehearsalRow Before, RehearsalRow After)> improved = [];
-            if (helps && !isHarmful) improved = Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}");
-            var (least, gains) = Narrow(remedy, improved);
+            if (helps && !isHarmful)
+                improved = FindImprovedRows(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}");
+            var (smallestRemedy, gains) = MinimizeRemedy(remedy, improved);
             foreach (var (before, after) in gains)
             {
-                open.Remove(before);
-                yield return AdviceOf(before, after, least, rejected);
+                unresolved.Remove(before);
+                yield return CreateAdvice(before, after, smallestRemedy, rejected);
             }
 
             rejected.Add(remedy.Text + (isHarmful ? " (then another fault is not survived)" : ""));
         }
 
-        foreach (var advice in AdviseForSafety(open)) yield return advice;
-        foreach (var row in open.Where(each => each.HasTrouble))
-            yield return AdviceOf(row, after: null, remedy: null, rejected);
+        foreach (var advice in AdviseForSafety(unresolved)) yield return advice;
+        foreach (var row in unresolved.Where(each => each.HasFailed))
+            yield return CreateAdvice(row, after: null, remedy: null, rejected);
     }
 
     /// <summary>
     /// Looks for a smaller remedy with the same gains. A remedy is built for all rows of a fault, so if only some rows
     /// gain, the part for those rows may suffice.
     /// </summary>
-    private (Remedy Least, List<(RehearsalRow Before, RehearsalRow After)> Gains) Narrow(
+    private (Remedy Least, List<(RehearsalRow Before, RehearsalRow After)> Gains) MinimizeRemedy(
         Remedy remedy, List<(RehearsalRow Before, RehearsalRow After)> gains)
     {
         if (gains.Count == 0) return (remedy, gains);
@@ -172,7 +175,7 @@ internal sealed class Adviser(
         {
             if (!IsSmallerVersion(part, remedy)) continue;
             if (Apply(part) is not { } changed || !IsHarmless(part, changed)) continue;
-            var partGains = Improved(helped, changed, runner.Seeds, $"trying: {part.Text}");
+            var partGains = FindImprovedRows(helped, changed, runner.Seeds, $"trying: {part.Text}");
             if (partGains.Count == gains.Count) return (part, partGains);
         }
 
@@ -191,42 +194,42 @@ internal sealed class Adviser(
     /// <summary>
     /// Advises changes that make an unsafe row safe, even if something else then keeps the service down.
     /// </summary>
-    private IEnumerable<Advice> AdviseForSafety(List<RehearsalRow> open)
+    private IEnumerable<Advice> AdviseForSafety(List<RehearsalRow> unresolved)
     {
-        var violatesInvariant = open is [{ WorstOutage.Broken: not null }, ..];
+        var violatesInvariant = unresolved is [{ WorstOutage.Broken: not null }, ..];
         if (!violatesInvariant) yield break;
-        foreach (var remedy in _remedies.For(open).ToList())
+        foreach (var remedy in _remedies.For(unresolved).ToList())
         {
-            if (open.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
-            foreach (var (before, after) in Trial(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
+            if (unresolved.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
+            foreach (var (before, after) in RunTrial(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}"))
             {
                 if (after.WorstOutage is not { Broken: null }) continue;
-                var wasOpen = open.Remove(before);
-                if (wasOpen) yield return AdviceOf(before, after, remedy, rejected: []);
+                var wasOpen = unresolved.Remove(before);
+                if (wasOpen) yield return CreateAdvice(before, after, remedy, rejected: []);
             }
         }
     }
 
     /// <summary>Runs a trial, and returns the rows that became good, or whose downtime shrank enough.</summary>
-    private List<(RehearsalRow Before, RehearsalRow After)> Improved(
-        List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
+    private List<(RehearsalRow Before, RehearsalRow After)> FindImprovedRows(
+        List<RehearsalRow> unresolved, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
-        .. from each in Trial(open, changed, seeds, phase)
-           let gain = each.Before.Worst - each.After.Worst
-           let isWorthIt = (gain >= LeastGain && 3 * gain >= each.Before.Worst)
+        .. from each in RunTrial(unresolved, changed, seeds, phase)
+           let gain = each.Before.WorstDowntime - each.After.WorstDowntime
+           let isWorthIt = (gain >= MinDowntimeGain && 3 * gain >= each.Before.WorstDowntime)
                || (each.Before.IsTooSlow && !each.After.IsTooSlow)
-           where each.After.IsGood && (!each.Before.IsGood || isWorthIt)
+           where each.After.RecoversSafely && (!each.Before.RecoversSafely || isWorthIt)
            select each,
     ];
 
     /// <summary>Rehearses the rows' fault on the changed cluster, and pairs each row with its new result.</summary>
     /// <param name="phase">The text for the progress line.</param>
-    private List<(RehearsalRow Before, RehearsalRow After)> Trial(
-        List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
+    private List<(RehearsalRow Before, RehearsalRow After)> RunTrial(
+        List<RehearsalRow> unresolved, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
-        .. from fault in open[0].Fault.RepeatIn(changed.Given)
+        .. from fault in unresolved[0].Fault.EquivalentIn(changed.Original)
            from after in runner.Run(changed, fault, seeds, phase)
-           join before in open on after.Name equals before.Name
+           join before in unresolved on after.Name equals before.Name
            select (before, after),
     ];
 
@@ -237,18 +240,18 @@ internal sealed class Adviser(
     {
         // Without fencing, a cluster recovers from everything, but only by luck, so those results need not be
         // preserved.
-        if (changed.Given.Properties.FencingEnabled != cluster.Given.Properties.FencingEnabled) return true;
-        if (_isHarmless.TryGetValue(remedy.Key, out var known)) return known;
-        var good = rows.Where(row => row.IsGood).Select(row => row.Name).ToHashSet();
+        if (changed.Original.Properties.FencingEnabled != cluster.Original.Properties.FencingEnabled) return true;
+        if (_isHarmless.TryGetValue(remedy.Key, out var cached)) return cached;
+        var good = rows.Where(row => row.RecoversSafely).Select(row => row.Name).ToHashSet();
         var safe = rows.Where(row => row.WorstOutage?.Broken is null).Select(row => row.Name).ToHashSet();
-        var isHarmless = changed.Running.Count >= cluster.Running.Count && SurvivesOtherFaults();
+        var isHarmless = changed.RunningServices.Count >= cluster.RunningServices.Count && SurvivesOtherFaults();
         _isHarmless[remedy.Key] = isHarmless;
         return isHarmless;
 
         bool SurvivesOtherFaults()
         {
             var results = runner.Run(
-                changed, [.. RehearsedFault.For(changed.Given)], Only(runner.Seeds.All().First()),
+                changed, [.. RehearsedFault.For(changed.Original)], SingleSeed(runner.Seeds.All().First()),
                 $"checking the other faults: {remedy.Text}");
             return !results.Any(HasRegressed);
         }
@@ -256,7 +259,7 @@ internal sealed class Adviser(
         // A row has regressed if it now violates an invariant and was safe, or else if it is now bad and was good.
         bool HasRegressed(RehearsalRow row)
         {
-            if (row.IsGood) return false;
+            if (row.RecoversSafely) return false;
             var isUnsafe = row.WorstOutage?.Broken is not null;
             return isUnsafe ? safe.Contains(row.Name) : good.Contains(row.Name);
         }
@@ -265,14 +268,14 @@ internal sealed class Adviser(
     /// <summary>Returns the cluster with the remedy applied, or null if Ocf refuses that configuration.</summary>
     private RehearsedCluster? Apply(Remedy remedy)
     {
-        if (_changed.TryGetValue(remedy.Key, out var known)) return known;
-        var changed = cluster.With(remedy);
+        if (_changedClusters.TryGetValue(remedy.Key, out var cached)) return cached;
+        var changed = cluster.TryApply(remedy);
         // A trial repeats the same fault, even if the remedy gives its victim a monitor.
         foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
             after.VictimIndex = before.VictimIndex;
-        _changed[remedy.Key] = changed;
+        _changedClusters[remedy.Key] = changed;
         return changed;
     }
 
-    private static SeedSet Only(ulong seed) => new([new SeedRange(seed, Count: 1)]);
+    private static SeedSet SingleSeed(ulong seed) => new([new SeedRange(seed, Count: 1)]);
 }

@@ -5,107 +5,112 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>Lists, as sentences for the report, the assumptions behind the rehearsal results of one cluster.</summary>
-/// <param name="given">The configuration as the administrator wrote it.</param>
-internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster cluster)
+/// <param name="configuration">The configuration as the administrator wrote it.</param>
+internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedCluster cluster)
 {
-    public IReadOnlyList<string> All() => [.. OfServices(), .. OfAttributes(), .. OfFencing()];
+    public IReadOnlyList<string> ListAll() =>
+        [.. ListServiceAssumptions(), .. ListAttributeAssumptions(), .. ListFencingAssumptions()];
 
     // In this class, "is [_, ..] names" tests that a list of names, joined into one string, is not empty.
-    private IEnumerable<string> OfServices()
+    private IEnumerable<string> ListServiceAssumptions()
     {
         yield return "A service is up while its agents have it started on a node that clients can reach, with all "
             + "that it needs and its address. Crash recovery and the reconnection of clients come on top.";
         yield return "A downtime sums all outages of a run, including a move back to a node that has rebooted.";
         yield return "A service outlives the cluster process of its node, until that is fenced. "
             + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
-        if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
+        if (JoinServiceIds(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
             yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
-        if (Services(each => each.Members.Any(member => member.AgentType is "podman" or "docker"))
+        if (JoinServiceIds(each => each.Members.Any(member => member.AgentType is "podman" or "docker"))
             is [_, ..] containers)
             yield return $"{containers}: only the containers are rehearsed, not a start or a promotion inside them.";
-        if (Services(each => each.NeedsPrimary && !HasModelOfData(each.Members.First())) is [_, ..] primaries)
+        if (JoinServiceIds(each => each.NeedsPrimary && !HasModelOfData(each.Members.First())) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
-        foreach (var each in given.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))
+        foreach (var each in configuration.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))
             if (each.PrimaryRole == Resources.Scheduling.Role.Promoted && !IsAddress(each.Dependent))
                 yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
-        if (Services(each => each.UsesDlm) is [_, ..] locking)
+        if (JoinServiceIds(each => each.UsesDlm) is [_, ..] locking)
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
                 + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
                 + "A real node that returns before its fencing is fenced all the same.";
-        if (KernelDlm.ObjectionTo(given) is { } objection)
+        if (KernelDlm.ObjectionTo(configuration) is { } objection)
             yield return $"The DLM is rehearsed as running, but would not start on Ocf: {objection}.";
-        var unmanaged = given.Groups.Where(each => !each.IsLookedAfter || given.Properties.MaintenanceMode);
-        if (Rehearsal.List(unmanaged.Select(ClientService.IdOf)) is [_, ..] ids)
+        var unmanaged =
+            configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
+        if (Rehearsal.FormatList(unmanaged.Select(ClientService.IdOf)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
-        var stopped = given.Groups.Select(ClientService.IdOf).Except(cluster.Services.Select(each => each.Id));
-        if (Rehearsal.List(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
-        foreach (var group in given.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
+        var stopped = configuration.Groups.Select(ClientService.IdOf).Except(cluster.Services.Select(each => each.Id));
+        if (Rehearsal.FormatList(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
+        foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
             if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
-                yield return $"{Rehearsal.List(idle)}: never started, because {first} is disabled. "
+                yield return $"{Rehearsal.FormatList(idle)}: never started, because {first} is disabled. "
                     + $"{group.Id} counts as up while the members before {first} run.";
-        if (cluster.Running.Count > RehearsedFault.MostSingleServices)
+        if (cluster.RunningServices.Count > RehearsedFault.MaxSeparateServices)
             yield return "Independent services of a node die, or fail to stop, in one run. One alone may be quicker.";
-        if (given.Tickets.Count > 0) yield return "This cluster is granted its tickets, and no other site takes over.";
+        if (configuration.Tickets.Count > 0)
+            yield return "This cluster is granted its tickets, and no other site takes over.";
     }
 
-    private IEnumerable<string> OfAttributes()
+    private IEnumerable<string> ListAttributeAssumptions()
     {
-        var rules = new RuleAttributes(cluster.Given);
-        foreach (var resource in given.Resources)
+        var rules = new RuleAttributes(cluster.Original);
+        foreach (var resource in configuration.Resources)
         foreach (var each in rules.SetBy(resource))
             yield return $"{resource.Id} sets {each.Name} to {each.Started} where it runs"
                 + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
                 + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
-        foreach (var clone in given.Resources.Where(each => each.IsPromotable))
-            if (Rehearsal.List(rules.AttractedTo(clone)) is [_, ..] drawn)
-                yield return $"{drawn}: up even while {clone.Id} has no primary. Clients need both.";
-        foreach (var (name, value) in cluster.Assumed)
+        foreach (var clone in configuration.Resources.Where(each => each.IsPromotable))
+            if (Rehearsal.FormatList(rules.AttractedTo(clone)) is [_, ..] attracted)
+                yield return $"{attracted}: up even while {clone.Id} has no primary. Clients need both.";
+        foreach (var (name, value) in cluster.AssumedAttributes)
             yield return $"Nothing known sets {name}, which a rule needs. It is taken as {value} on all nodes.";
         foreach (var name in rules.Unknown)
             yield return $"Nothing known sets {name}, which a constraint reads. It is taken as undefined.";
         if (rules.ReadsDates) yield return "Rules with dates see the simulator's calendar, not today's date.";
     }
 
-    private IEnumerable<string> OfFencing()
+    private IEnumerable<string> ListFencingAssumptions()
     {
-        if (given.Quorum.Device is { } arbiter)
+        if (configuration.Quorum.Device is { } arbiter)
             yield return $"An Ocf arbiter on {arbiter.Arbiter.Host} gives the deciding vote. Until 'ocf arbiter' runs "
                 + "there that vote is missing: corosync-qnetd cannot give it.";
-        if (given.Quorum.Witness is { Heuristics.Commands.Count: > 0 }) yield return "Quorum heuristics always pass.";
-        if (!given.Properties.FencingEnabled && given.Quorum.TwoNode && cluster.Services.Any(each => each.NeedsPrimary))
+        if (configuration.Quorum.Witness is { Heuristics.Commands.Count: > 0 })
+            yield return "Quorum heuristics always pass.";
+        if (!configuration.Properties.FencingEnabled && configuration.Quorum.TwoNode
+            && cluster.Services.Any(each => each.NeedsPrimary))
             yield return "Without fencing, one node of a pair cannot commit node attributes alone. "
                 + "An agent waits two tokens for each write, and a real one may write often, or fail.";
-        if (!given.Properties.FencingEnabled) yield break;
-        if (Devices(DeviceKinds.IsBoard) is [_, ..] boards)
+        if (!configuration.Properties.FencingEnabled) yield break;
+        if (JoinDeviceIds(DeviceKinds.IsManagementBoard) is [_, ..] boards)
             yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
-        if (Devices(each => each.IsCloud() || each.IsManager()) is [_, ..] clouds)
+        if (JoinDeviceIds(each => each.IsCloud() || each.IsHostManager()) is [_, ..] clouds)
             yield return $"{clouds}: the API always answers, also for a machine that is lost.";
-        if (Devices(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
+        if (JoinDeviceIds(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
             yield return $"{paths}: all but addresses and replicated databases count as ended with the storage.";
-        if (Devices(each => each is { Cuts: FencingScope.Network, Resources: [] }) is [_, ..] ports)
+        if (JoinDeviceIds(each => each is { Cuts: FencingScope.Network, Resources: [] }) is [_, ..] ports)
             yield return $"{ports}: the storage of a node is taken to be behind the port that is shut.";
-        if (Devices(each => each.IsKdump) is [_, ..] dumps)
+        if (JoinDeviceIds(each => each.IsKdump) is [_, ..] dumps)
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
-        foreach (var device in given.Fencing)
+        foreach (var device in configuration.Fencing)
         {
             if (device.IsWatchdog)
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
-                    + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires. "
+                    + $"wait {HumanFormat.ExactDuration(device.Timeout)} for the watchdog of a lost node, which always fires. "
                     + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
             else if (device.AgentDelay is { Ticks: > 0 } delay)
-                yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
+                yield return $"{device.Id}: the agent sleeps for its 'delay' of {HumanFormat.ExactDuration(delay)} before it fences.";
         }
 
-        if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
+        if (configuration.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
-        if (given.Fencing.Count(DeviceKinds.IsSupply) > RehearsedFault.MostDevices)
-            yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
-        if (given.Quorum.TwoNode && HasFenceRaceWithoutDelay())
+        if (configuration.Fencing.Count(DeviceKinds.IsPowerSupply) > RehearsedFault.MaxFailedDevices)
+            yield return $"Only the first {RehearsedFault.MaxFailedDevices} fence devices are made to fail.";
+        if (configuration.Quorum.TwoNode && HasFenceRaceWithoutDelay())
             yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
                 + "even where one survives here.";
-        else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
+        else if (configuration.Quorum.TwoNode && cluster.Original.Fencing.Any(IsSlowerThanDelays))
             yield return "Fencing takes longer than its delay. After a split real devices may switch off both nodes, "
                 + "even where one survives here.";
     }
@@ -113,20 +118,20 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
     /// <summary>Returns whether the nodes of a pair can power each other off, and neither has a head start.</summary>
     private bool HasFenceRaceWithoutDelay()
     {
-        var headStart = given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster);
+        var headStart = configuration.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster);
         return headStart == default
-            && given.Fencing.Any(CutsPower)
-            && given.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
+            && configuration.Fencing.Any(CutsPower)
+            && configuration.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
     }
 
     /// <summary>Returns whether powering a node off takes longer than the longest head start of either node.</summary>
-    private bool OutlastsDelays(FencingDevice device)
+    private bool IsSlowerThanDelays(FencingDevice device)
     {
         if (!CutsPower(device)) return false;
-        var switchingTime = cluster.OffTakes(device) - device.AgentDelay;
-        var headStart = given.Properties.PriorityFencingDelay
+        var switchingTime = cluster.PowerOffTime(device) - device.AgentDelay;
+        var headStart = configuration.Properties.PriorityFencingDelay
             + PairLead.Of(cluster.Cluster)
-            + given.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
+            + configuration.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
         return switchingTime > headStart;
     }
 
@@ -139,11 +144,12 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
 
     /// <summary>Returns whether the resource belongs to a group that consists only of IP addresses.</summary>
     private bool IsAddress(string id) =>
-        given.FindGroupWith(id) is >= 0 and var group && given.Groups[group].Members.All(member => member.IsAddress);
+        configuration.FindGroupWith(id) is >= 0 and var group
+            && configuration.Groups[group].Members.All(member => member.IsAddress);
 
-    private string Services(Func<RehearsedService, bool> fits) =>
-        Rehearsal.List(cluster.Services.Where(fits).Select(each => each.Id));
+    private string JoinServiceIds(Func<RehearsedService, bool> predicate) =>
+        Rehearsal.FormatList(cluster.Services.Where(predicate).Select(each => each.Id));
 
-    private string Devices(Func<FencingDevice, bool> fits) =>
-        Rehearsal.List(given.Fencing.Where(fits).Select(each => each.Id));
+    private string JoinDeviceIds(Func<FencingDevice, bool> predicate) =>
+        Rehearsal.FormatList(configuration.Fencing.Where(predicate).Select(each => each.Id));
 }

@@ -16,84 +16,89 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
     /// Runs the doctor's checks on the unchanged CIB. Every finding therefore applies to Pacemaker, but some disappear
     /// on import into Ocf.
     /// </summary>
-    public static IEnumerable<DoctorFinding> In(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
+    public static IEnumerable<DoctorFinding> FindAll(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
     {
         // Index the XML elements by position, to find the one that a finding points at. A finding has the column of
         // the "<", and XML's line information that of the name after it.
-        var elements = origin.Files.Whole.Descendants()
+        var elements = origin.Files.Configuration.Descendants()
             .ToLookup(each => (cib.Path, ((IXmlLineInfo)each).LineNumber, ((IXmlLineInfo)each).LinePosition - 1));
         return from finding in ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new NoAgents())
-               where cib.Supports(finding)
-               let place = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
+               where cib.IsReliable(finding)
+               let element = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
                select new DoctorFinding(
-                   cib.Locate(finding), OwnerOf(finding.Kind, place, origin),
-                   place is null ? [] : CommandsOf(finding.Kind, place, origin));
+                   cib.Locate(finding), DetermineAttribution(finding.Kind, element, origin),
+                   element is null ? [] : GetFixCommands(finding.Kind, element, origin));
     }
 
     /// <summary>Decides whether a finding affects only Pacemaker, or would also affect the cluster on Ocf.</summary>
-    private static Attribution OwnerOf(string kind, XElement? place, PacemakerOrigin origin) => kind switch
-    {
-        _ when origin.HasLeftOut => new(FindingOwner.Undecided, PacemakerOrigin.WhyLeftOut),
-        "quorum-ignored" when origin.Cluster is { Properties.FencingEnabled: true, Quorum.TwoNode: false } =>
-            new(FindingOwner.OnlyPacemaker, "Ocf fences only with quorum"),
-        "unwatched-role" => new(FindingOwner.OnlyPacemaker, "a monitor of Ocf watches all roles"),
-        "duplicate-monitor" => new(FindingOwner.OnlyPacemaker, "monitors of Ocf may share an interval"),
-        "ignored-stop-failure" => new(FindingOwner.OnlyPacemaker, "Ocf blocks the resource instead"),
-        "no-monitor" when IsDevice(place) => new(FindingOwner.OnlyPacemaker, "Ocf checks each fence device by itself"),
-        "unknown-resource" or "opt-in-without-node" or "cluster-file-system" or "mount-before-promotion"
-            when origin.IsPart => new(FindingOwner.Undecided, PacemakerOrigin.WhyPart),
-        _ => new(FindingOwner.Both, Reason: ""),
-    };
+    private static Attribution DetermineAttribution(string kind, XElement? element, PacemakerOrigin origin) =>
+        kind switch
+        {
+            _ when origin.HasOmittedCommands => new(FindingOwner.Undecided, PacemakerOrigin.OmittedCommandReason),
+            "quorum-ignored" when origin.Cluster is { Properties.FencingEnabled: true, Quorum.TwoNode: false } =>
+                new(FindingOwner.OnlyPacemaker, "Ocf fences only with quorum"),
+            "unwatched-role" => new(FindingOwner.OnlyPacemaker, "a monitor of Ocf watches all roles"),
+            "duplicate-monitor" => new(FindingOwner.OnlyPacemaker, "monitors of Ocf may share an interval"),
+            "ignored-stop-failure" => new(FindingOwner.OnlyPacemaker, "Ocf blocks the resource instead"),
+            "no-monitor" when IsFenceDevice(element) =>
+                new(FindingOwner.OnlyPacemaker, "Ocf checks each fence device by itself"),
+            "unknown-resource" or "opt-in-without-node" or "cluster-file-system" or "mount-before-promotion"
+                when origin.IsPartial => new(FindingOwner.Undecided, PacemakerOrigin.PartialInputReason),
+            _ => new(FindingOwner.Both, Reason: ""),
+        };
 
-    private static bool IsDevice(XElement? place) => place is not null && Text(place, "class") == "stonith";
+    private static bool IsFenceDevice(XElement? element) =>
+        element is not null && GetAttribute(element, "class") == "stonith";
 
     /// <summary>
     /// Returns the commands that fix a finding; none if only the administrator can know what was intended.
     /// </summary>
-    private static IReadOnlyList<string> CommandsOf(string kind, XElement place, PacemakerOrigin origin)
+    private static IReadOnlyList<string> GetFixCommands(string kind, XElement element, PacemakerOrigin origin)
     {
         var script = new PacemakerScript(origin);
         var cluster = origin.Cluster;
         // For an operation or an attribute, the grandparent is the resource or section that it belongs to.
-        var owner = place.Parent?.Parent ?? place;
-        var first = cluster.MemberNodes.Lowest;
+        var owner = element.Parent?.Parent ?? element;
+        var firstNode = cluster.MemberNodes.Lowest;
         switch (kind)
         {
             case "no-fencing":
-                return new FixCommands(origin).Of(origin.Files.FenceDevices.Any()
+                return new FixCommands(origin).Translate(origin.Files.FenceDevices.Any()
                     ? [new Fix.EnableFencing()]
                     : [new Fix.AddPowerSwitch(), new Fix.EnableFencing()]);
             case "fence-race":
                 // Delay the first device that fences the first node, so that this node wins the race.
-                var devices = cluster.LevelsOf(first).SelectMany(level => level.Devices).Where(each => !each.IsKdump);
+                var devices =
+                    cluster.LevelsOf(firstNode).SelectMany(level => level.Devices).Where(each => !each.IsKdump);
                 var delays = devices.Take(1).Select(each => new Fix.Delay(
                     each.Id,
-                    first,
+                    firstNode,
                     each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.DefaultDelay)));
-                return new FixCommands(origin).Of(delays);
+                return new FixCommands(origin).Translate(delays);
             case "leftover-move":
-                script.Clear(Text(place, "rsc"));
+                script.ClearBans(GetAttribute(element, "rsc"));
                 break;
             case "no-monitor" or "unwatched-role":
-                script.Monitor(place, IsDevice(place) ? TimeSpan.FromHours(1) : Remedies.DefaultMonitor);
+                script.SetMonitor(element, IsFenceDevice(element) ? TimeSpan.FromHours(1) : Remedies.DefaultMonitor);
                 break;
             case "ignored-stop-failure":
                 if (!cluster.Properties.FencingEnabled) script.Add($"# as long as fencing is off:");
-                script.Operation(owner, place, "on-fail", cluster.Properties.FencingEnabled ? "fence" : "block");
+                script.UpdateOperation(
+                    owner, element, "on-fail", cluster.Properties.FencingEnabled ? "fence" : "block");
                 break;
             case "clone-restart":
-                script.Meta(place, "interleave", "true");
+                script.SetMeta(element, "interleave", "true");
                 break;
             // With this change, a pair that is not known to have two_node would lose its failover.
             case "quorum-ignored" when cluster.MemberNodes.Count > 2
                 || (origin.Files.Corosync is not null && cluster.Quorum is { TwoNode: true } or { Device: not null }):
-                script.Property("no-quorum-policy", "stop");
+                script.SetProperty("no-quorum-policy", "stop");
                 break;
             case "left-switched-off" when owner.Name == "crm_config":
-                script.Property(Text(place, "name"), "false");
+                script.SetProperty(GetAttribute(element, "name"), "false");
                 break;
             case "left-switched-off":
-                script.Meta(owner, "is-managed", "true");
+                script.SetMeta(owner, "is-managed", "true");
                 break;
         }
 

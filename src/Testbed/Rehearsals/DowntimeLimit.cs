@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 internal static class DowntimeLimit
 {
     /// <returns>The last line of <c>expect</c>; empty without a limit.</returns>
-    public static string Write(TimeSpan? limit) => limit is { } most
-        ? $"  limits: [{{metric: {ResourcesTestbed.DowntimeSeconds.Name}, max: <= {TimeText.Write(most)}}}]\n"
+    public static string Write(TimeSpan? limit) => limit is { } maximum
+        ? $"  limits: [{{metric: {ResourcesTestbed.DowntimeSeconds.Name}, max: <= {TimeText.Write(maximum)}}}]\n"
         : "";
 }

@@ -19,14 +19,14 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     /// Returns the failures of a row. A row that is both unsafe and down has two, so that accepting one does not hide
     /// the other.
     /// </summary>
-    public static IEnumerable<FailureLine> Of(RehearsalRow row)
+    public static IEnumerable<FailureLine> FromRow(RehearsalRow row)
     {
         var service = row.Service.Id;
         var fault = row.Fault.Name;
-        if (row.WorstOutage is null || row.IdleSeeds is not []) yield return new(service, AnyFault, NeverRan);
+        if (row.WorstOutage is null || row.NeverRanSeeds is not []) yield return new(service, AnyFault, NeverRan);
         if (row.WorstOutage?.Broken is not null) yield return new(service, fault, Unsafe);
-        if (row.Lost > row.IdleSeeds.Length)
-            yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
+        if (row.UnrecoveredRuns > row.NeverRanSeeds.Length)
+            yield return new(service, fault, row.UnrecoveredRuns == row.Runs ? Down : SometimesDown);
         if (row.IsTooSlow) yield return new(service, fault, TooSlow);
     }
 

@@ -18,7 +18,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// Returns the commands for the fixes. A new device comes first, because Pacemaker starts nothing while fencing is
     /// enabled without a device.
     /// </summary>
-    public IReadOnlyList<string> Of(IEnumerable<Fix> fixes)
+    public IReadOnlyList<string> Translate(IEnumerable<Fix> fixes)
     {
         foreach (var fix in fixes.OrderBy(each => each is not Fix.AddPowerSwitch)) Write(fix);
         return _script.Lines;
@@ -29,10 +29,10 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         switch (fix)
         {
             case Fix.EnableFencing:
-                _script.Property("stonith-enabled", "true");
+                _script.SetProperty("stonith-enabled", "true");
                 break;
             case Fix.StartupFencing:
-                _script.Property("startup-fencing", "true");
+                _script.SetProperty("startup-fencing", "true");
                 break;
             case Fix.SynchronousReplication(var id) when origin.PrimitiveOf(id) is { } primitive:
                 _script.Add(
@@ -62,23 +62,23 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 _script.Add($"pcs cluster sync", $"crm corosync push");
                 break;
             case Fix.Delay delay when origin.PrimitiveOf(delay.Device) is { } device:
-                Delay(device, delay);
+                SetFencingDelay(device, delay);
                 break;
             case Fix.DeviceTimeout(var id, var time) when origin.PrimitiveOf(id) is { } device:
-                _script.Parameter(device, "pcmk_reboot_timeout", Seconds(time));
-                _script.Parameter(device, "pcmk_off_timeout", Seconds(time));
+                _script.SetParameter(device, "pcmk_reboot_timeout", Seconds(time));
+                _script.SetParameter(device, "pcmk_off_timeout", Seconds(time));
                 break;
             case Fix.Monitor(var id) when origin.PrimitiveOf(id) is { } primitive:
-                _script.Monitor(primitive, Remedies.DefaultMonitor);
+                _script.SetMonitor(primitive, Remedies.DefaultMonitor);
                 break;
             case Fix.Monitor(var id):
                 _script.Add($"# Pacemaker itself defines the monitor of {id}, a part of a bundle");
                 break;
             case Fix.Response response when origin.PrimitiveOf(response.Resource) is { } primitive:
-                Respond(primitive, response);
+                SetOnFail(primitive, response);
                 break;
             case Fix.FailureTimeout(var id) when origin.PrimitiveOf(id) is { } primitive:
-                _script.Meta(primitive, "failure-timeout", Seconds(Remedies.DefaultFailureTimeout));
+                _script.SetMeta(primitive, "failure-timeout", Seconds(Remedies.DefaultFailureTimeout));
                 break;
             case Fix.Unban unban:
                 Unban(unban);
@@ -92,14 +92,14 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     private void AddPowerSwitch()
     {
         var isPdu = PowerAgent == Platform.PduAgent;
-        var id = Unused(isPdu ? "fence-pdu" : "fence-cloud");
+        var id = MakeUniqueId(isPdu ? "fence-pdu" : "fence-cloud");
         var port = isPdu ? "OUTLET" : "INSTANCE";
         var ports = origin.Cluster.AllNodes.Select(node => $"{origin.NameOf(node)}:{port}{node.Index + 1}");
         string[] access = isPdu ? ["ip=PDU_ADDRESS", "community=COMMUNITY"] : [];
         string[] parameters = [.. access, $"pcmk_host_map={string.Join(';', ports)}"];
         if (isPdu) _script.Add($"# fill in PDU_ADDRESS, COMMUNITY and each OUTLET");
         else _script.Add($"# fill in each INSTANCE, and add the region and credentials that {PowerAgent} needs");
-        if (origin.IsPart) _script.Add($"# the nodes are assumed: write yours, and a delay only if they are two");
+        if (origin.IsPartial) _script.Add($"# the nodes are assumed: write yours, and a delay only if they are two");
         if (Remedies.CanRace(origin.Cluster))
         {
             _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
@@ -120,41 +120,46 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     private void AddLastLevel(string id)
     {
         var cluster = origin.Cluster;
-        var given = _files.Whole.Descendants("fencing-level").Select(each =>
-            (Target: TargetOf(each), Index: CibValue.Count(Text(each, "index")) ?? 1, Devices: Text(each, "devices")))
+        var existingLevels = _files.Configuration.Descendants("fencing-level").Select(each =>
+            (Target: TargetOf(each), Index: CibValue.ParseCount(GetAttribute(each, "index")) ?? 1,
+                Devices: GetAttribute(each, "devices")))
             .ToList();
-        var added = given.GroupBy(each => each.Target)
-            .Select(same => (Target: same.Key, Index: same.Max(each => each.Index) + 1, Devices: id)).ToList();
+        var newLevels = existingLevels.GroupBy(each => each.Target)
+            .Select(levelsOfTarget =>
+                (Target: levelsOfTarget.Key, Index: levelsOfTarget.Max(each => each.Index) + 1, Devices: id)).ToList();
         foreach (var node in cluster.AllNodes)
         {
             var target = origin.NameOf(node) + (origin.UsesCrm ? ":" : "");
             var hasLevels = cluster.Topology.Any(each => each.Target == node)
-                || given.Exists(level => level.Target == target);
+                || existingLevels.Exists(level => level.Target == target);
             if (hasLevels) continue;
             // Skip only the devices that are known not to fence this node. Pacemaker still has the devices that the
             // import has left out.
-            var others = cluster.Fencing.Where(each => !each.Targets.Contains(node)).Select(each => each.Id);
-            var devices = _files.FenceDevices.Select(IdOf).Where(each => !others.Contains(PlainName.Of(each)));
-            added.AddRange(devices.Append(id).Select((device, i) => (target, i + 1, device)));
+            var devicesOfOtherNodes =
+                cluster.Fencing.Where(each => !each.Targets.Contains(node)).Select(each => each.Id);
+            var devices = _files.FenceDevices.Select(IdOf)
+                .Where(each => !devicesOfOtherNodes.Contains(NameSanitizer.Sanitize(each)));
+            newLevels.AddRange(devices.Append(id).Select((device, i) => (target, i + 1, device)));
         }
 
         // crmsh takes the whole topology at once: each target, followed by the devices of its levels in order.
-        var words = given.Concat(added).OrderBy(each => each.Index).GroupBy(each => each.Target, each => each.Devices)
-            .SelectMany(same => same.Prepend(same.Key));
+        var topology = existingLevels.Concat(newLevels).OrderBy(each => each.Index)
+            .GroupBy(each => each.Target, each => each.Devices)
+            .SelectMany(levelsOfTarget => levelsOfTarget.Prepend(levelsOfTarget.Key));
         if (!origin.UsesCrm)
-            added.ForEach(each => _script.Add($"pcs stonith level add {each.Index} {each.Target} {each.Devices}"));
-        else if (given.Count == 0) _script.Add($"crm configure fencing_topology {words}");
-        else _script.Add($"echo fencing_topology {words} | crm configure load update -");
+            newLevels.ForEach(each => _script.Add($"pcs stonith level add {each.Index} {each.Target} {each.Devices}"));
+        else if (existingLevels.Count == 0) _script.Add($"crm configure fencing_topology {topology}");
+        else _script.Add($"echo fencing_topology {topology} | crm configure load update -");
     }
 
     /// <summary>Returns the target of a fencing level in the syntax of the administrator's tool.</summary>
     private string TargetOf(XElement level)
     {
-        if (Text(level, "target") is [_, ..] node) return node + (origin.UsesCrm ? ":" : "");
-        if (Text(level, "target-pattern") is [_, ..] pattern)
+        if (GetAttribute(level, "target") is [_, ..] node) return node + (origin.UsesCrm ? ":" : "");
+        if (GetAttribute(level, "target-pattern") is [_, ..] pattern)
             return (origin.UsesCrm ? "pattern:" : "regexp%") + pattern;
         var prefix = origin.UsesCrm ? "attr:" : "attrib%";
-        return $"{prefix}{Text(level, "target-attribute")}={Text(level, "target-value")}";
+        return $"{prefix}{GetAttribute(level, "target-attribute")}={GetAttribute(level, "target-value")}";
     }
 
     /// <summary>
@@ -166,7 +171,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         var seconds = _hasArbiter ? 35 : 15;
         _script.Add($"pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT={seconds}", $"crm cluster init sbd --enable-sbd");
         _script.Add($"# restart the cluster, and go on only if every node runs sbd with a timeout of {seconds} s:");
-        _script.Property("stonith-watchdog-timeout", $"{Math.Max(2 * seconds, (long)timeout.TotalSeconds)}s");
+        _script.SetProperty("stonith-watchdog-timeout", $"{Math.Max(2 * seconds, (long)timeout.TotalSeconds)}s");
         if (!_files.FenceDevices.Any()) return;
         _script.Add($"# Pacemaker turns to the watchdog after a failed device only if fence_watchdog is a later level");
         _script.Add($"# add that level and test it: Pacemaker 2.1.5 may time out before the watchdog's wait ends");
@@ -189,7 +194,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// </summary>
     private void SetQuorumFlag(string key)
     {
-        if (origin.IsPart) _script.Add($"# the nodes are assumed: do this only if they are two");
+        if (origin.IsPartial) _script.Add($"# the nodes are assumed: do this only if they are two");
         _script.Add($"# with the cluster stopped:");
         if (origin.UsesCrm) _script.Add($"crm corosync set quorum.{key} 1 && crm corosync push");
         else if (key == "wait_for_all") _script.Add($"pcs quorum update {key}=1");
@@ -200,22 +205,25 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// Sets a fixed fencing delay. It removes <c>pcmk_delay_max</c>, which would cap that delay and add a random one
     /// for the other node.
     /// </summary>
-    private void Delay(XElement device, Fix.Delay delay)
+    private void SetFencingDelay(XElement device, Fix.Delay delay)
     {
         var isShared = origin.Cluster.Fencing.Any(each => each.Id == delay.Device && each.Targets.Count > 1);
         if (isShared) _script.Add($"# a delay for one node needs Pacemaker 2.1.2 or later");
-        _script.Parameter(
+        _script.SetParameter(
             device, "pcmk_delay_base", (isShared ? $"{origin.NameOf(delay.Winner)}:" : "") + Seconds(delay.Time));
-        if (_files.Parameter(device, "pcmk_delay_max") is not null) _script.Parameter(device, "pcmk_delay_max", null);
+        if (_files.FindParameterValue(device, "pcmk_delay_max") is not null)
+            _script.SetParameter(device, "pcmk_delay_max", null);
     }
 
-    private void Respond(XElement primitive, Fix.Response response)
+    private void SetOnFail(XElement primitive, Fix.Response response)
     {
         var value = $"{response.OnFail}".ToLowerInvariant();
-        var implied = new XElement("op", new XAttribute("name", response.Action), new XAttribute("interval", "0s"));
-        var all = _files.Operations(primitive).Where(each => Text(each, "name") == response.Action);
-        foreach (var operation in all.DefaultIfEmpty(implied).Where(each => Text(each, "on-fail") != value))
-            _script.Operation(primitive, operation, "on-fail", value);
+        var defaultOperation =
+            new XElement("op", new XAttribute("name", response.Action), new XAttribute("interval", "0s"));
+        var operations = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == response.Action);
+        foreach (var operation in operations.DefaultIfEmpty(defaultOperation)
+            .Where(each => GetAttribute(each, "on-fail") != value))
+            _script.UpdateOperation(primitive, operation, "on-fail", value);
     }
 
     /// <summary>
@@ -233,7 +241,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 _script.Add(
                     $"pcs cluster edit scope=constraints  # and take the ban of {parts[0]} out of {ban.Id}",
                     $"crm configure edit {ban.Id}  # and take the ban of {parts[0]} out");
-            else if (PacemakerOrigin.IsLeftover(ban)) _script.Clear(ban.Resources[0]);
+            else if (PacemakerOrigin.IsLeftover(ban)) _script.ClearBans(ban.Resources[0]);
             else _script.Add($"pcs constraint remove {ban.Id}", $"crm configure delete {ban.Id}");
         }
     }
@@ -244,9 +252,9 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         foreach (var node in admit.Nodes.Select(origin.NameOf))
             _script.Add(
                 $"pcs constraint location {id} prefers {node}=1",
-                $"crm configure location {Unused($"{id}-on-{node}")} {id} 1: {node}");
+                $"crm configure location {MakeUniqueId($"{id}-on-{node}")} {id} 1: {node}");
     }
 
-    private string Unused(string id) =>
-        _files.Whole.Descendants().Any(each => IdOf(each) == id) ? Unused($"{id}-2") : id;
+    private string MakeUniqueId(string id) =>
+        _files.Configuration.Descendants().Any(each => IdOf(each) == id) ? MakeUniqueId($"{id}-2") : id;
 }

@@ -24,14 +24,15 @@ internal static class Hazards
 
     /// <summary>Explains in whole sentences which setting causes a violation; null if no cause is known.</summary>
     /// <param name="service">If given, the settings of other services' resources are ignored.</param>
-    public static string? FindCause(PromiseResult broken, ClusterConfiguration given, RehearsedService? service = null)
+    public static string? FindCause(
+        PromiseResult broken, ClusterConfiguration cluster, RehearsedService? service = null)
     {
         var exemption = broken.Violation?.RefusedExemption;
-        var settings = UnsafeSetting.In(given).Where(each => each.Breaks.Contains(broken.Promise.Id))
+        var settings = UnsafeSetting.FindAll(cluster).Where(each => each.BrokenInvariants.Contains(broken.Promise.Id))
             .Where(each => each.Resource is null || service?.Uses(each.Resource) != false).ToList();
         // Prefer the settings that belong to the exemption which the rehearsal has refused.
-        var excused = settings.FindAll(each => exemption is not null && each.Exemption == exemption);
-        var problems = (excused.Count > 0 ? excused : settings).DistinctBy(each => each.Kind)
+        var settingsOfExemption = settings.FindAll(each => exemption is not null && each.Exemption == exemption);
+        var problems = (settingsOfExemption.Count > 0 ? settingsOfExemption : settings).DistinctBy(each => each.Kind)
             .Select(each => each.Problem).ToList();
         if (problems.Count > 0) return $"The cause is the configuration: {string.Join("; and ", problems)}.";
         if (exemption == SwitchoverWithoutStopExemption.Definition.Name)

@@ -34,10 +34,10 @@ internal enum OutageCause
 }
 
 /// <summary>The effect of one run on one service.</summary>
-/// <param name="Homes">The nodes on which the service ran just before the fault.</param>
+/// <param name="NodesBeforeFault">The nodes on which the service ran just before the fault.</param>
 /// <param name="Spans">The intervals in which the service was down, in ticks.</param>
 internal sealed record Outage(
-    RehearsalCell Cell, RehearsedService Service, ulong Seed, NodeSet Homes, TimeSpan FaultAt,
+    RehearsalCell Cell, RehearsedService Service, ulong Seed, NodeSet NodesBeforeFault, TimeSpan FaultAt,
     (long From, long Until)[] Spans)
 {
     public OutageCause Cause { get; init; }

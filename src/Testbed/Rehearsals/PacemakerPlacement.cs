@@ -12,7 +12,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     private readonly Dictionary<(NodeSet Nodes, NodeSet Scored), Schedule> _plans = [];
 
     /// <summary>Whether the service starts on these nodes, if nothing runs yet and the others are in standby.</summary>
-    public bool Starts(RehearsedService service, NodeSet nodes) => Starts(service, nodes, scored: nodes);
+    public bool Starts(RehearsedService service, NodeSet nodes) => Starts(service, nodes, scoredNodes: nodes);
 
     /// <summary>
     /// Whether it starts for any choice of the promoted instances. An agent sets its score only when it has started, so
@@ -20,19 +20,20 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     /// </summary>
     public bool MayStart(RehearsedService service, NodeSet nodes) => Starts(service, nodes)
         || (origin.Files.Primitives.Any(origin.IsPromotable)
-            && !nodes.Where(node => Starts(service, nodes, scored: NodeSet.Of(node))).IsEmpty);
+            && !nodes.Where(node => Starts(service, nodes, scoredNodes: NodeSet.Of(node))).IsEmpty);
 
-    /// <param name="scored">The nodes on which the instances have a promotion score.</param>
-    private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scored)
+    /// <param name="scoredNodes">The nodes on which the instances have a promotion score.</param>
+    private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scoredNodes)
     {
-        if (!_plans.TryGetValue((nodes, scored), out var plan))
+        if (!_plans.TryGetValue((nodes, scoredNodes), out var plan))
         {
-            plan = Scheduler.Plan(InputFor(nodes, scored));
-            _plans[(nodes, scored)] = plan;
+            plan = Scheduler.Plan(InputFor(nodes, scoredNodes));
+            _plans[(nodes, scoredNodes)] = plan;
         }
 
-        var last = origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
-        var id = last is null ? service.Id : ClusterFiles.IdOf(last);
+        var lastPrimitive =
+            origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
+        var id = lastPrimitive is null ? service.Id : ClusterFiles.IdOf(lastPrimitive);
         return plan.Resources.Any(each => (each.Definition == id || each.CloneId == id) && each.Nodes.Count > 0
             && (!service.NeedsPrimary || each.Role == Role.Promoted));
     }
@@ -41,15 +42,15 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     /// Builds the scheduler's input for an idle, quorate cluster that holds all tickets. Every node is online, and all
     /// but <paramref name="nodes"/> are in standby.
     /// </summary>
-    private SchedulerInput InputFor(NodeSet nodes, NodeSet scored)
+    private SchedulerInput InputFor(NodeSet nodes, NodeSet scoredNodes)
     {
         var input = origin.Input;
-        var rules = new RuleAttributes(cluster.Given);
-        var names = nodes.Select(origin.NameOf);
+        var rules = new RuleAttributes(cluster.Original);
+        var activeNodeNames = nodes.Select(origin.NameOf);
         KeyValuePair<string, string>[] attributes =
         [
-            .. cluster.Assumed,
-            .. cluster.Given.Resources.SelectMany(rules.SetBy)
+            .. cluster.AssumedAttributes,
+            .. cluster.Original.Resources.SelectMany(rules.SetBy)
                 .Select(each => KeyValuePair.Create(each.Name, each.Promoted ?? each.Started)),
             .. origin.Files.Primitives.Where(origin.IsPromotable)
                 .Select(each => KeyValuePair.Create($"master-{ClusterFiles.IdOf(each)}", "10")),
@@ -80,11 +81,11 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
 
         AttributeBlock StateOf(NodeDefinition node) => new(
             Id: "", Resources.Score.Infinity, Rule: null,
-            [new("standby", names.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
+            [new("standby", activeNodeNames.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
 
         IEnumerable<KeyValuePair<string, string>> AttributesOf(NodeDefinition node) => attributes
             .DistinctBy(each => each.Key)
             .Where(each => !each.Key.StartsWith("master-", StringComparison.Ordinal)
-                || scored.Select(origin.NameOf).Contains(node.Name));
+                || scoredNodes.Select(origin.NameOf).Contains(node.Name));
     }
 }

@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The results of a rehearsal, from which all its reports are made. <see cref="Of"/> performs the rehearsal: single
-/// faults, then random faults, then the search for remedies.
+/// The results of a rehearsal, from which all its reports are made. <see cref="Perform"/> performs the rehearsal:
+/// single faults, then random faults, then the search for remedies.
 /// </summary>
 internal sealed record Rehearsal(
     ImportedCluster Source, RehearsedCluster Cluster, IReadOnlyList<RehearsalRow> Rows, RehearsalSwarm Swarm,
@@ -15,17 +15,17 @@ internal sealed record Rehearsal(
 {
     public const string Caveat = "These are simulated downtimes of Ocf, not those of Pacemaker.";
 
-    private const int MostListed = 6;
+    private const int MaxListed = 6;
 
     public string Name => Source.Cluster.Name;
 
-    public string Size => $"{Words.Count(Source.Cluster.AllNodes.Count, "node")}, "
-        + $"{Words.Count(Source.Cluster.Fencing.Count, "fence device")}, "
-        + $"token {Words.Exact(Source.Cluster.Timing.Token)}, {Words.Count(Runs, "run")} with seeds {Seeds}";
+    public string SizeText => $"{HumanFormat.Count(Source.Cluster.AllNodes.Count, "node")}, "
+        + $"{HumanFormat.Count(Source.Cluster.Fencing.Count, "fence device")}, "
+        + $"token {HumanFormat.ExactDuration(Source.Cluster.Timing.Token)}, {HumanFormat.Count(Runs, "run")} with seeds {Seeds}";
 
-    public IReadOnlyList<DoctorFinding> Doctor { get; private init; } = [];
+    public IReadOnlyList<DoctorFinding> DoctorFindings { get; private init; } = [];
 
-    public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).All();
+    public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).ListAll();
 
     /// <summary>The durations that the simulation uses, and where each comes from.</summary>
     public IEnumerable<TimeSource> Times => Cluster.Models.SourcesOf(
@@ -35,10 +35,11 @@ internal sealed record Rehearsal(
         ]).Append(new TimeSource("a boot", TimeBasis.Guessed, "5 to 15 s; a physical server takes minutes"));
 
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
-    public static Rehearsal Of(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
+    public static Rehearsal Perform(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
     {
-        var cluster = RehearsedCluster.Of(input.Source.Cluster, known with { LacksLead = input.Origin is not null });
-        var faults = RehearsedFault.For(cluster.Given).ToList();
+        var cluster =
+            RehearsedCluster.Prepare(input.Source.Cluster, known with { DisablesPairLead = input.Origin is not null });
+        var faults = RehearsedFault.For(cluster.Original).ToList();
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))
             .ToLookup(row => row.Service);
@@ -46,7 +47,7 @@ internal sealed record Rehearsal(
         var rows = cluster.Services.SelectMany(service => measured.Contains(service)
             ? measured[service]
             : faults.Select(fault => new RehearsalRow(cluster, service, fault, outages: []))).ToList();
-        var swarm = new RehearsalSwarm(cluster, runner.Seeds, cluster.AtRest);
+        var swarm = new RehearsalSwarm(cluster, runner.Seeds, cluster.SettleTime);
         var clock = Stopwatch.StartNew();
         var seeds = minutes is null
             ? runner.Seeds.All()
@@ -56,28 +57,30 @@ internal sealed record Rehearsal(
         var adviser = new Adviser(cluster, rows, runner, input.Origin);
         var advice = adviser.Advise();
         swarm.Failures = swarm.Failures.ConvertAll(adviser.Advise);
-        return new(input.Source, cluster, rows, swarm, advice, runner.Seeds, runner.Runs) { Doctor = input.Doctor };
+        return new(input.Source, cluster, rows, swarm, advice, runner.Seeds,
+            runner.Runs) { DoctorFindings = input.DoctorFindings };
     }
 
-    public static string Seconds(TimeSpan span) =>
+    public static string FormatSeconds(TimeSpan span) =>
         span.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture) + " s";
 
     /// <summary>
     /// Formats a duration in seconds, or in larger units from two minutes on, where a value like 754.2 s is hard to
     /// read.
     /// </summary>
-    public static string Time(TimeSpan span) => span < TimeSpan.FromMinutes(2) ? Seconds(span) : Words.Span(span);
+    public static string FormatTime(TimeSpan span) =>
+        span < TimeSpan.FromMinutes(2) ? FormatSeconds(span) : HumanFormat.Duration(span);
 
-    public static string Word(TimeBasis basis) =>
+    public static string NameOf(TimeBasis basis) =>
         basis == TimeBasis.Lab ? "lab-measured" : basis.ToString().ToLowerInvariant();
 
-    public static string Word(ImportImpact impact) => impact.ToString().ToLowerInvariant();
+    public static string NameOf(ImportImpact impact) => impact.ToString().ToLowerInvariant();
 
     /// <summary>Joins names with commas. A long list is cut off, and ends with "and N more".</summary>
-    public static string List(IEnumerable<string> names)
+    public static string FormatList(IEnumerable<string> names)
     {
         var all = names.Distinct().ToList();
-        if (all.Count <= MostListed) return string.Join(", ", all);
-        return $"{string.Join(", ", all.Take(MostListed - 1))} and {all.Count - MostListed + 1} more";
+        if (all.Count <= MaxListed) return string.Join(", ", all);
+        return $"{string.Join(", ", all.Take(MaxListed - 1))} and {all.Count - MaxListed + 1} more";
     }
 }

@@ -11,8 +11,8 @@ namespace Ocf.Cli;
 internal sealed class RehearsalCell(
     RehearsedCluster cluster, RehearsedFault fault, IReadOnlyList<RehearsedService> services, NodeId node)
 {
-    private const int LongestName = 63;
-    private const int LongestTitle = 100;
+    private const int MaxNameLength = 63;
+    private const int MaxTitleLength = 100;
 
     private static readonly TimeSpan ShortestBoot = new WorldOptions().BootTime.First;
 
@@ -23,123 +23,126 @@ internal sealed class RehearsalCell(
     /// The length of the time window for the fault, which lets it fall into any phase of the monitor or heartbeat
     /// cycle.
     /// </summary>
-    private TimeSpan Window => Monitor < cluster.Cluster.Timing.Token ? cluster.Cluster.Timing.Token : Monitor;
+    private TimeSpan FaultWindowLength =>
+        DetectionTime < cluster.Cluster.Timing.Token ? cluster.Cluster.Timing.Token : DetectionTime;
 
     /// <summary>The longest time that monitors need to notice a death; zero for the other faults.</summary>
-    private TimeSpan Monitor => LongestOf(service =>
-        service.Victims.Max(each => service.MonitorOf(each) * each.Watch.Failures));
+    private TimeSpan DetectionTime => LongestWaitAfterDeath(service =>
+        service.Victims.Max(each => service.MonitorIntervalOf(each) * each.Watch.Failures));
 
     /// <summary>How long nothing must change for the run to end, while all services are up.</summary>
-    private TimeSpan Hold => cluster.Hold + fault.Latency + Monitor;
+    private TimeSpan Hold => cluster.HoldTime + fault.Latency + DetectionTime;
 
     /// <summary>How long nothing must change for the run to end, while a service is down.</summary>
     private TimeSpan Timeout =>
-        cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Victims.First().FailureTimeout);
+        cluster.Timeout + fault.Latency + DetectionTime
+            + LongestWaitAfterDeath(service => service.Victims.First().FailureTimeout);
 
-    private TimeSpan Limit => 4 * cluster.AtRest + Window + 3 * Timeout;
+    private TimeSpan RunLimit => 4 * cluster.SettleTime + FaultWindowLength + 3 * Timeout;
 
     private bool NeedsQuorum =>
         cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
     /// <summary>Returns the cell as a scenario file that claims the recovery of one service.</summary>
     /// <param name="limit">The downtime limit that the row has exceeded; null if it has not.</param>
-    public string Write(RehearsedService service, SeedSet seeds, TimeSpan? limit = null)
+    public string WriteScenario(RehearsedService service, SeedSet seeds, TimeSpan? limit = null)
     {
         // The next round of a fence loop may come long after the service is back.
         var hold = cluster.Cluster.Quorum is { TwoNode: true, Waits: false } ? Timeout : Hold;
         var name = $"{service.Id}-{fault.Name}";
-        var title = fault.Title[..Math.Min(fault.Title.Length, LongestTitle)];
-        var from = TimeText.Write(cluster.AtRest);
-        var until = TimeText.Write(cluster.AtRest + Window);
+        var title = fault.Title[..Math.Min(fault.Title.Length, MaxTitleLength)];
+        var from = TimeText.Write(cluster.SettleTime);
+        var until = TimeText.Write(cluster.SettleTime + FaultWindowLength);
         string[] steps =
         [
-            .. fault.Before.SelectMany(Fill).Select(verb => $"at: {from}, {verb}"),
-            .. Fill(fault.Verb).Select((verb, i) =>
+            .. fault.StepsBefore.SelectMany(ExpandPlaceholders).Select(verb => $"at: {from}, {verb}"),
+            .. ExpandPlaceholders(fault.Verb).Select((verb, i) =>
                 (i == 0 ? $"at: {from}..{until}, id: fault, " : "after: 0s, ") + verb),
-            .. fault.After.SelectMany(Fill),
+            .. fault.StepsAfter.SelectMany(ExpandPlaceholders),
         ];
         return $"""
             ocf: 1
-            name: {name[..Math.Min(name.Length, LongestName)]}
+            name: {name[..Math.Min(name.Length, MaxNameLength)]}
             summary: "A rehearsal: what happens to {service.Id} when {title}?"
             seeds: {seeds}
-            limit: {TimeText.Write(Limit)}
+            limit: {TimeText.Write(RunLimit)}
 
             {cluster.Models.Text.TrimEnd()}
 
             steps:
-            {RehearsedFault.InitialSteps(cluster.Given)}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
+            {RehearsedFault.InitialSteps(cluster.Original)}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
             expect:
               {Hazards.Expectation}
               sometimes:
                 - id: ran
-                  that: "{service.IsUp}"
+                  that: "{service.UpCondition}"
                   until: fault
               eventually:
                 - id: back
-                  that: "{service.IsUp}"
+                  that: "{service.UpCondition}"
                   after: fault
-                  within: {TimeText.Write(Timeout + cluster.AtRest)}
+                  within: {TimeText.Write(Timeout + cluster.SettleTime)}
                   hold: {TimeText.Write(hold)}
             {DowntimeLimit.Write(limit)}
             """;
     }
 
     /// <summary>Returns the scenario without its claims, because the observer judges all services at once.</summary>
-    public Scenario Read()
+    public Scenario BuildScenario()
     {
-        var scenario = RehearsedCluster.Read(Write(services[0], SeedSet.One));
+        var scenario = RehearsedCluster.ParseWithSafetyInvariants(WriteScenario(services[0], SeedSet.One));
         return scenario with { Expect = scenario.Expect with { Claims = [] } };
     }
 
-    public TimelineRun Record(ulong seed) =>
-        TimelineRun.Make(Read(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
+    public TimelineRun RecordTimeline(ulong seed) =>
+        TimelineRun.Record(BuildScenario(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
 
     /// <returns>For each service: where it ran before the fault, and how long and why it was down.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
         var observer = new RunObserver(services);
-        var offenders = new Offenders();
-        var options = offenders.Watch(OptionsOf(observer)) with { KeepsLastStatus = true };
+        var offenders = new ViolationRecorder();
+        var options = offenders.AttachTo(OptionsOf(observer)) with { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
-        var at = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
+        var faultTime = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the target is still a member, so only the fencing log shows that the fencing failed.
-        var isInVain = wasFenced && fault.Name == "stop"
-            && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
-        var cause = FindClusterWideCause(observer, isInVain);
+        var hasFencingFailed = wasFenced && fault.Name == "stop"
+            && !run.Fencing
+                .Any(each => each.Time > faultTime.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
+        var clusterWideCause = FindClusterWideCause(observer, hasFencingFailed);
         // The earliest times at which the fenced nodes that have rejoined can have finished their boot.
-        var boots = run.Fencing
+        var bootEnds = run.Fencing
             .Where(each => each.Kind == FencingKind.Restored && observer.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
         return [.. services.Select(MeasureOutage)];
 
         Outage MeasureOutage(RehearsedService service)
         {
-            var spans = observer.OutagesSince(service, at);
+            var spans = observer.OutagesSince(service, faultTime);
             var end = spans.Length == 0 ? 0 : spans[^1].Until;
             var isStillDown = end == run.VirtualTime.Ticks;
             var keepsFailing = run.VirtualTime >= scenario.Limit && spans.Length > 2;
-            return new Outage(this, service, seed, observer.NodesBefore(service, at), at, spans)
+            return new Outage(this, service, seed, observer.NodesBefore(service, faultTime), faultTime, spans)
             {
                 Cause = keepsFailing ? OutageCause.Recurs : CauseOf(service, isStillDown),
                 Remaining = remaining,
                 Obstacle = isStillDown ? ObstacleOf(service, run.Standstills[^1]) : null,
                 BrokenInRun = broken.FirstOrDefault(),
-                Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
+                Broken = broken.Find(each => offenders.IsBlamed(service, each.Promise)),
                 WasFenced = wasFenced,
-                AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
+                AwaitedBoot = bootEnds.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
             };
         }
 
         OutageCause CauseOf(RehearsedService service, bool isStillDown)
         {
             if (!isStillDown) return OutageCause.None;
-            var isConfined = !remaining.IsEmpty && !new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining);
-            return isConfined ? OutageCause.Confined : cause;
+            var isConfined = !remaining.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remaining);
+            return isConfined ? OutageCause.Confined : clusterWideCause;
         }
     }
 
@@ -149,7 +152,7 @@ internal sealed class RehearsalCell(
         if (observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate) return OutageCause.LostRace;
         if (observer.Reachable.IsEmpty) return OutageCause.NoNode;
         if (observer.Quorate.IsEmpty && NeedsQuorum) return OutageCause.NoQuorum;
-        if (!observer.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled) return OutageCause.Unfenced;
+        if (!observer.UncleanNodes.IsEmpty && cluster.Cluster.Properties.FencingEnabled) return OutageCause.Unfenced;
         return hasFencingFailed ? OutageCause.Unfenced : OutageCause.NotStarted;
     }
 
@@ -160,17 +163,19 @@ internal sealed class RehearsalCell(
     private static string? ObstacleOf(RehearsedService service, Standstill end) => end.ObstacleOf(service.Id)
         ?? service.Addresses.Select(address => end.ObstacleOf(address.Id)).FirstOrDefault(each => each is not null);
 
-    private RunOptions OptionsOf(RunObserver observer) => observer.Options(cluster.AtRest + Window, Hold, Timeout);
+    private RunOptions OptionsOf(RunObserver observer) =>
+        observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, Hold, Timeout);
 
-    private TimeSpan LongestOf(Func<RehearsedService, TimeSpan> wait) =>
+    private TimeSpan LongestWaitAfterDeath(Func<RehearsedService, TimeSpan> wait) =>
         fault.IsDeath ? services.Select(wait).Where(each => each <= LongestWait).DefaultIfEmpty().Max() : default;
 
     /// <summary>Fills in a step's placeholders. A step that names a resource is repeated for each target.</summary>
-    private IEnumerable<string> Fill(string pattern)
+    private IEnumerable<string> ExpandPlaceholders(string pattern)
     {
-        var text = pattern.Replace(RehearsedFault.Home, cluster.Cluster.NameOf(node));
-        return text.Contains(RehearsedFault.Part, StringComparison.Ordinal)
-            ? services.SelectMany(fault.TargetsIn).Select(each => text.Replace(RehearsedFault.Part, each.Id))
+        var text = pattern.Replace(RehearsedFault.NodePlaceholder, cluster.Cluster.NameOf(node));
+        return text.Contains(RehearsedFault.ResourcePlaceholder, StringComparison.Ordinal)
+            ? services.SelectMany(fault.TargetsIn)
+                .Select(each => text.Replace(RehearsedFault.ResourcePlaceholder, each.Id))
             : [text];
     }
 }

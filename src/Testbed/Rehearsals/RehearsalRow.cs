@@ -11,7 +11,7 @@ internal sealed class RehearsalRow(
     TimeSpan? limit = null)
 {
     private readonly long[] _downtimes =
-        [.. outages.Where(one => !one.IsLost).Select(one => one.Downtime.Ticks).Order()];
+        [.. outages.Where(outage => !outage.IsLost).Select(outage => outage.Downtime.Ticks).Order()];
 
     public RehearsedService Service => service;
 
@@ -36,41 +36,42 @@ internal sealed class RehearsalRow(
     public int Runs => outages.Count;
 
     /// <summary>Runs in which the service did not come back while the fault lasted.</summary>
-    public int Lost => Runs - _downtimes.Length;
+    public int UnrecoveredRuns => Runs - _downtimes.Length;
 
     /// <summary>The seeds with which the service did not even run before the fault.</summary>
-    public ulong[] IdleSeeds { get; } =
+    public ulong[] NeverRanSeeds { get; } =
         [.. outages.Where(each => each.Cause == OutageCause.NeverRan).Select(each => each.Seed).Order()];
 
     /// <summary>The worst run; null if the service never ran.</summary>
     public Outage? WorstOutage { get; } = outages.MaxBy(each => each.Severity);
 
-    public bool IsGood => WorstOutage is { IsLost: false, Broken: null };
+    public bool RecoversSafely => WorstOutage is { IsLost: false, Broken: null };
 
     /// <summary>Whether the service always came back safely, but later than the limit allows.</summary>
-    public bool IsTooSlow => IsGood && Worst > limit;
+    public bool IsTooSlow => RecoversSafely && WorstDowntime > limit;
 
     public TimeSpan? ExceededLimit => IsTooSlow ? limit : null;
 
     /// <summary>Whether the row fails the rehearsal, unless the user has accepted the failure.</summary>
-    public bool HasTrouble => !IsGood || IsTooSlow;
+    public bool HasFailed => !RecoversSafely || IsTooSlow;
 
-    public TimeSpan Median => At(50);
+    public TimeSpan MedianDowntime => DowntimeAtPercentile(50);
 
-    public TimeSpan Worst => At(100);
+    public TimeSpan WorstDowntime => DowntimeAtPercentile(100);
 
     /// <summary>The text that is shown instead of the downtimes; empty if the row does not fail.</summary>
-    public string Trouble => WorstOutage switch
+    public string FailureText => WorstOutage switch
     {
         null => "it never ran",
-        { Broken: not null } => "unsafe" + Share(outages.Count(each => each.Broken is not null)),
-        _ when Lost > 0 && Lost == IdleSeeds.Length => NeverRan,
+        { Broken: not null } => "unsafe" + FormatShareOfRuns(outages.Count(each => each.Broken is not null)),
+        _ when UnrecoveredRuns > 0 && UnrecoveredRuns == NeverRanSeeds.Length => NeverRanText,
         { IsLost: true } =>
-            "until repaired" + Share(Lost - IdleSeeds.Length) + (IdleSeeds is [] ? "" : $"; {NeverRan}"),
-        _ => IsTooSlow ? $"{Rehearsal.Time(Worst)} (over the limit)" : "",
+            "until repaired" + FormatShareOfRuns(UnrecoveredRuns - NeverRanSeeds.Length)
+                + (NeverRanSeeds is [] ? "" : $"; {NeverRanText}"),
+        _ => IsTooSlow ? $"{Rehearsal.FormatTime(WorstDowntime)} (over the limit)" : "",
     };
 
-    public string Result => HasTrouble ? Trouble : Rehearsal.Time(Worst);
+    public string Result => HasFailed ? FailureText : Rehearsal.FormatTime(WorstDowntime);
 
     /// <summary>The source of the least reliable duration that contributes to the downtime.</summary>
     public TimeBasis Basis
@@ -78,8 +79,8 @@ internal sealed class RehearsalRow(
         get
         {
             if (fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)) return TimeBasis.Guessed;
-            var dependents = cluster.Services.Where(other => other.Needs.Contains(service));
-            var members = service.Needs.Concat(dependents).SelectMany(each => each.Members);
+            var dependents = cluster.Services.Where(other => other.Dependencies.Contains(service));
+            var members = service.Dependencies.Concat(dependents).SelectMany(each => each.Members);
             var wasFenced = outages.Any(each => each.WasFenced);
             var agents = members.Select(member => member.Agent);
             if (wasFenced) agents = agents.Concat(cluster.Cluster.Fencing.Select(device => device.Agent));
@@ -91,16 +92,17 @@ internal sealed class RehearsalRow(
     /// <summary>An explanation of the result of the worst run.</summary>
     public string Why => WorstOutage switch
     {
-        null when Allowed.IsEmpty => "Its constraints allow it on no node.",
+        null when AllowedNodes.IsEmpty => "Its constraints allow it on no node.",
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
         { Broken: { } broken } => Explain(broken, cluster, service),
-        _ when IsTooSlow => $"It comes back, but not within the limit of {Words.Exact(limit ?? default)}.",
+        _ when IsTooSlow =>
+            $"It comes back, but not within the limit of {HumanFormat.ExactDuration(limit ?? default)}.",
         { Cause: OutageCause.NeverRan } => "Whether it starts without a fault depends on which agent is ready first.",
         { Cause: OutageCause.Confined } =>
-            $"Its constraints allow it only on {Rehearsal.List(Allowed.Select(cluster.Cluster.NameOf))}.",
+            $"Its constraints allow it only on {Rehearsal.FormatList(AllowedNodes.Select(cluster.Cluster.NameOf))}.",
         { Cause: OutageCause.NoNode } when fault.Name == "split" => "The nodes fence each other at the same time.",
         { Cause: OutageCause.NoNode } => "No node is left that has power and a network.",
-        { Cause: OutageCause.NoQuorum } when cluster.Given.Quorum is { TwoNode: true, Waits: true } =>
+        { Cause: OutageCause.NoQuorum } when cluster.Original.Quorum is { TwoNode: true, Waits: true } =>
             "Both nodes go down, and after its boot neither has quorum without the other ('wait-for-all').",
         { Cause: OutageCause.NoQuorum } => "The remaining nodes have no quorum.",
         { Cause: OutageCause.LostRace } =>
@@ -110,19 +112,21 @@ internal sealed class RehearsalRow(
             "The service comes back, but goes down again and again while the fault lasts.",
         { Cause: OutageCause.NotStarted } => WhyNotStarted(fault.TargetsIn(service).First()),
         _ when fault.IsDeath => "Its recovery begins only when the next monitor finds the failure, which takes up to "
-            + $"{Words.Exact(service.Victims.Max(service.MonitorOf))}.",
-        _ when cluster.Given.Fencing is [{ IsWatchdog: true }] => "The other nodes wait for the lost node's watchdog.",
+            + $"{HumanFormat.ExactDuration(service.Victims.Max(service.MonitorIntervalOf))}.",
+        _ when cluster.Original.Fencing is [{ IsWatchdog: true }] =>
+            "The other nodes wait for the lost node's watchdog.",
         _ => "Recovery is slow, because fencing waits for the timeout of a device that does not answer.",
     };
 
-    private string NeverRan => $"it never ran with seed{(IdleSeeds is [_] ? "" : "s")} {string.Join(',', IdleSeeds)}";
+    private string NeverRanText =>
+        $"it never ran with seed{(NeverRanSeeds is [_] ? "" : "s")} {string.Join(',', NeverRanSeeds)}";
 
-    private NodeSet Allowed => new Bans(cluster.Cluster).Allowed(service);
+    private NodeSet AllowedNodes => new Bans(cluster.Cluster).AllowedNodes(service);
 
     /// <summary>Describes a violated invariant, and the setting that causes it if one is known.</summary>
     /// <param name="service">Null if the violation may be that of any service.</param>
     public static string Explain(PromiseResult broken, RehearsedCluster cluster, RehearsedService? service = null) =>
-        $"{Describe(broken.Promise)} {Hazards.FindCause(broken, cluster.Given, service)}".TrimEnd();
+        $"{Describe(broken.Promise)} {Hazards.FindCause(broken, cluster.Original, service)}".TrimEnd();
 
     private static string Describe(Promise broken) =>
         broken.Id switch
@@ -144,12 +148,12 @@ internal sealed class RehearsalRow(
         ("death", { IsWatched: false }) => $"No monitor checks whether {member.Id} still runs.",
         ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
-        ("death", _) when service.MonitorOf(member) > TimeSpan.FromHours(1) =>
-            $"The monitor of {member.Id} runs only every {Words.Span(service.MonitorOf(member))}, so the failure "
+        ("death", _) when service.MonitorIntervalOf(member) > TimeSpan.FromHours(1) =>
+            $"The monitor of {member.Id} runs only every {HumanFormat.Duration(service.MonitorIntervalOf(member))}, so the failure "
             + "goes unnoticed.",
         ("stop", _) when WorstOutage is { WasFenced: false } =>
             "Its stop fails and its node is not fenced, so it may still run there and cannot start elsewhere.",
-        _ when service.UsesDlm && !cluster.Given.Properties.FencingEnabled =>
+        _ when service.UsesDlm && !cluster.Original.Properties.FencingEnabled =>
             "The DLM grants no lock until a lost node is fenced, and fencing is off.",
         ("route", _) => "Its rules do not move it to a node with a route.",
         _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>
@@ -158,8 +162,8 @@ internal sealed class RehearsalRow(
         _ => "It does not come back; its timeline shows the last steps.",
     };
 
-    private string Share(int count) => count == Runs ? "" : $" in {count} of {Runs} runs";
+    private string FormatShareOfRuns(int count) => count == Runs ? "" : $" in {count} of {Runs} runs";
 
-    private TimeSpan At(int percentile) =>
+    private TimeSpan DowntimeAtPercentile(int percentile) =>
         _downtimes.Length == 0 ? TimeSpan.Zero : new TimeSpan(LimitJudge.Percentile(_downtimes, percentile));
 }

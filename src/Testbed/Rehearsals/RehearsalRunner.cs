@@ -6,14 +6,14 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>Runs faults on all processors, and shows the progress on standard error.</summary>
-/// <param name="resources">The number of resources in the cluster.</param>
-internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int resources, CancellationToken stop)
+/// <param name="resourceCount">The number of resources in the cluster.</param>
+internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int resourceCount, CancellationToken stop)
 {
     /// <summary>
     /// Progress is written to a log only if resources times seeds reaches this number. A smaller rehearsal ends
     /// quickly.
     /// </summary>
-    private const ulong LeastLogged = 25;
+    private const ulong MinLoggedSize = 25;
 
     private int _runs;
 
@@ -28,35 +28,36 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     /// Rehearses one fault, and returns a row for each service that runs on a node that the fault can affect.
     /// </summary>
     /// <param name="phase">What the progress shows; empty for a short probe.</param>
-    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase) =>
-        Run(cluster, [fault], some, phase);
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet runSeeds, string phase) =>
+        Run(cluster, [fault], runSeeds, phase);
 
     /// <summary>
     /// Rehearses several faults together. Running them one by one with a single seed would keep only one processor
     /// busy.
     /// </summary>
-    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault[] faults, SeedSet some, string phase)
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault[] faults, SeedSet runSeeds, string phase)
     {
         var outages = faults.ToDictionary(fault => fault, _ => new List<Outage>());
         Batch[] batches =
-            [.. from fault in faults from all in fault.Batches(cluster.Running) select new Batch(cluster, fault, all)];
-        Each(
-            phase, batches.Length * (long)some.Count,
-            batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
+            [.. from fault in faults from members in fault.Batches(cluster.RunningServices)
+                select new Batch(cluster, fault, members)];
+        RunInParallel(
+            phase, batches.Length * (long)runSeeds.Count,
+            batches.SelectMany(_ => runSeeds.All(), (batch, seed) => (batch, seed)),
             job => (job.batch.Fault, Found: Measure(job.batch, job.seed)),
             done => outages[done.Fault].AddRange(done.Found));
         return
         [
             .. from fault in faults
-               from all in Outage.AttributeViolations(outages[fault]).GroupBy(each => each.Service)
-               select new RehearsalRow(cluster, all.Key, fault, [.. all], MaxDowntime),
+               from members in Outage.AttributeViolations(outages[fault]).GroupBy(each => each.Service)
+               select new RehearsalRow(cluster, members.Key, fault, [.. members], MaxDowntime),
         ];
     }
 
-    public void Run(RehearsalSwarm swarm, IEnumerable<ulong> some, long total, string phase)
+    public void Run(RehearsalSwarm swarm, IEnumerable<ulong> runSeeds, long total, string phase)
     {
         var scenario = swarm.Scenario;
-        Each(phase, total, some, seed => ScenarioRunner.Run(scenario, seed), swarm.Add);
+        RunInParallel(phase, total, runSeeds, seed => ScenarioRunner.Run(scenario, seed), swarm.Add);
         _runs += swarm.Runs;
     }
 
@@ -66,25 +67,25 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     public List<TResult> Map<TJob, TResult>(string phase, TJob[] jobs, Func<TJob, TResult> work)
     {
         var results = new List<TResult>();
-        if (jobs.Length > 0) Each(phase, jobs.Length, jobs, work, results.Add, isAlwaysLogged: true);
+        if (jobs.Length > 0) RunInParallel(phase, jobs.Length, jobs, work, results.Add, isAlwaysLogged: true);
         return results;
     }
 
-    private void Each<TJob, TResult>(
-        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take,
+    private void RunInParallel<TJob, TResult>(
+        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> onResult,
         bool isAlwaysLogged = false)
     {
-        var isLogged = isAlwaysLogged || seeds.Count * (ulong)resources >= LeastLogged;
-        if (phase != "" && !terminal.ErrorIsLive && isLogged)
+        var isLogged = isAlwaysLogged || seeds.Count * (ulong)resourceCount >= MinLoggedSize;
+        if (phase != "" && !terminal.IsErrorInteractive && isLogged)
             terminal.Error.WriteLine(phase);
         using var progress = new ProgressLine(terminal, total);
         var done = 0L;
         progress.Advance(phase, count: 0);
-        OrderedWork<TJob, TResult>.Run(jobs, work, Take, Environment.ProcessorCount, stop);
+        OrderedWork<TJob, TResult>.Run(jobs, work, HandleResult, Environment.ProcessorCount, stop);
 
-        void Take(TResult result)
+        void HandleResult(TResult result)
         {
-            take(result);
+            onResult(result);
             done++;
             // Random faults that run for a given time can exceed the expected total.
             progress.Advance(phase, done <= total ? 1 : 0);
@@ -98,27 +99,29 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     {
         var (cluster, fault, services) = batch;
         var measured = new List<Outage>();
-        var open = services.ToHashSet();
+        var unmeasured = services.ToHashSet();
         var untried = fault.Nodes;
-        var homes = services.Select(cluster.HomeOf);
+        var serviceNodes = services.Select(cluster.BaselineNodesOf);
         while (true)
         {
             // Continue with the service that runs on the fewest untried nodes.
-            var candidates = homes.Select(each => each & untried).Where(each => !each.IsEmpty);
-            var next = candidates.OrderBy(each => each.Count).FirstOrDefault();
-            if (next.IsEmpty) break;
-            var node = fault.StrikesNode ? next.Select(each => each)[seed % (ulong)next.Count] : next.Lowest;
-            var struck = fault.StrikesNode ? NodeSet.Of(node) : untried;
+            var candidates = serviceNodes.Select(each => each & untried).Where(each => !each.IsEmpty);
+            var nextNodes = candidates.OrderBy(each => each.Count).FirstOrDefault();
+            if (nextNodes.IsEmpty) break;
+            var node =
+                fault.TargetsOneNode ? nextNodes.Select(each => each)[seed % (ulong)nextNodes.Count] : nextNodes.Lowest;
+            var affectedNodes = fault.TargetsOneNode ? NodeSet.Of(node) : untried;
             var outages = batch.Run(node, seed);
             Interlocked.Increment(ref _runs);
-            untried -= struck;
-            foreach (var outage in outages.Where(each => each.Homes.Overlaps(struck)))
-                if (open.Remove(outage.Service))
+            untried -= affectedNodes;
+            foreach (var outage in outages.Where(each => each.NodesBeforeFault.Overlaps(affectedNodes)))
+                if (unmeasured.Remove(outage.Service))
                     measured.Add(outage);
-            foreach (var outage in outages.Where(each => each.Homes.IsEmpty))
-                if (open.Remove(outage.Service))
+            foreach (var outage in outages.Where(each => each.NodesBeforeFault.IsEmpty))
+                if (unmeasured.Remove(outage.Service))
                     measured.Add(outage with { Cause = OutageCause.NeverRan });
-            homes = outages.Where(each => open.Contains(each.Service)).Select(each => each.Homes);
+            serviceNodes =
+                outages.Where(each => unmeasured.Contains(each.Service)).Select(each => each.NodesBeforeFault);
         }
 
         return measured;
@@ -133,7 +136,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         public Outage[] Run(NodeId node, ulong seed)
         {
             var cell = _cells.GetOrAdd(node, new RehearsalCell(Cluster, Fault, Services, node));
-            return cell.Run(_scenarios.GetOrAdd(node, new Lazy<Scenario>(cell.Read)).Value, seed);
+            return cell.Run(_scenarios.GetOrAdd(node, new Lazy<Scenario>(cell.BuildScenario)).Value, seed);
         }
     }
 }

@@ -5,9 +5,9 @@ namespace Ocf.Cli;
 
 /// <summary>One way in which runs of the swarm fail.</summary>
 /// <param name="Name">The base name of its scenario and timeline files.</param>
-/// <param name="What">The description of the failure.</param>
+/// <param name="Description">The description of the failure.</param>
 /// <param name="Service">The service that stays down; null if an invariant is violated.</param>
-internal sealed record SwarmFailure(string Name, string What, RehearsedService? Service)
+internal sealed record SwarmFailure(string Name, string Description, RehearsedService? Service)
 {
     public List<ulong> Seeds { get; } = [];
 
@@ -27,20 +27,20 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
     public IReadOnlyList<Fix> Fixes { get; init; } = [];
 
     /// <inheritdoc cref="Advice.Whose"/>
-    public Attribution? Whose { get; init; }
+    public Attribution? Attribution { get; init; }
 
     /// <inheritdoc cref="Advice.Commands"/>
     public IReadOnlyList<string> Commands { get; init; } = [];
 
-    public string Share => $"{Words.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
+    public string RunCountText => $"{HumanFormat.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
 }
 
 /// <summary>
 /// Rehearses random, overlapping faults, which no list of single faults covers. Every service must be back after they
 /// are repaired.
 /// </summary>
-/// <param name="begin">When the faults begin.</param>
-internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, TimeSpan begin)
+/// <param name="faultsStart">When the faults begin.</param>
+internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, TimeSpan faultsStart)
 {
     public const string Name = "random-faults";
     public const string Title = "Random faults, several at once";
@@ -49,14 +49,14 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
     /// The time allowed for recovery. A start may have to end before the service can move, and the service may move
     /// back.
     /// </summary>
-    private readonly TimeSpan _within = cluster.Timeout + 3 * cluster.AtRest
+    private readonly TimeSpan _recoveryTime = cluster.Timeout + 3 * cluster.SettleTime
         + cluster.Services.Max(service => service.Members.Max(each =>
-            each.Watch.StartGrace + service.MonitorOf(each) * each.Watch.Failures));
+            each.Watch.StartGrace + service.MonitorIntervalOf(each) * each.Watch.Failures));
 
     /// <summary>
     /// How many times all nodes are powered on, because slow fencing may switch a node off long after the faults.
     /// </summary>
-    private readonly long _repairs = 2 + (long)(cluster.Timeout - RehearsedCluster.LeastTimeout).TotalSeconds / 30;
+    private readonly long _powerOnCount = 2 + (long)(cluster.Timeout - RehearsedCluster.BaseTimeout).TotalSeconds / 30;
 
     /// <summary>
     /// The scenario file: a minute of random faults, after which all nodes are powered on every 30 s. Each service that
@@ -67,51 +67,53 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         name: {{{Name}}}
         summary: "A rehearsal: does every service come back after a minute of random faults?"
         seeds: {{{seeds}}}
-        limit: {{{TimeText.Write(begin + TimeSpan.FromSeconds(90 + 30 * _repairs) + _within)}}}
+        limit: {{{TimeText.Write(faultsStart + TimeSpan.FromSeconds(90 + 30 * _powerOnCount) + _recoveryTime)}}}
 
         {{{cluster.Models.Text.TrimEnd()}}}
 
         steps:
-        {{{RehearsedFault.InitialSteps(cluster.Given)}}}  - {at: {{{After(0)}}}, for: 60s, chaos: {mix: [{{{Mix}}}]}}
-          - {at: {{{After(70)}}}, id: repaired, every: 30s, times: {{{_repairs}}}, power-on: all}
+        {{{RehearsedFault.InitialSteps(cluster.Original)}}}  - {at: {{{TimeAfterStart(0)}}}, for: 60s, chaos: {mix: [{{{FaultKinds}}}]}}
+          - {at: {{{TimeAfterStart(70)}}}, id: repaired, every: 30s, times: {{{_powerOnCount}}}, power-on: all}
 
         expect:
           {{{Hazards.Expectation}}}
           sometimes:
             - that: stable
-        {{{(cluster.Running.Count == 0 ? "" : "  eventually:\n")}}}{{{string.Concat(cluster.Running.Select(Claim))}}}
+        {{{(cluster.RunningServices.Count == 0 ? "" : "  eventually:\n")}}}{{{string.Concat(cluster.RunningServices.Select(RecoveryClaim))}}}
         """;
 
-    public Scenario Scenario => field ??= RehearsedCluster.Read(Text);
+    public Scenario Scenario => field ??= RehearsedCluster.ParseWithSafetyInvariants(Text);
 
     public int Runs { get; private set; }
 
     public List<SwarmFailure> Failures { get; set; } = [];
 
-    public string Summary => $"every service {(cluster.Running.Count < cluster.Services.Count ? "that ran " : "")}"
-        + $"came back safely in {Runs - Failures.Sum(each => each.Seeds.Count)} of {Runs} runs";
+    public string Summary =>
+        $"every service {(cluster.RunningServices.Count < cluster.Services.Count ? "that ran " : "")}"
+            + $"came back safely in {Runs - Failures.Sum(each => each.Seeds.Count)} of {Runs} runs";
 
-    private string Mix => $"power-off, kill, {RehearsedFault.HangIn(cluster.Given)}, restart, resource-die"
-        + (cluster.Given.AllNodes.Count > 1 ? ", partition" : "");
+    private string FaultKinds =>
+        $"power-off, kill, {RehearsedFault.HangVerbFor(cluster.Original)}, restart, resource-die"
+            + (cluster.Original.AllNodes.Count > 1 ? ", partition" : "");
 
     public void Add(RunResult run)
     {
         Runs++;
         if (Failure.FirstOf(run) is not { } failure) return;
-        var service = cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id);
-        var what = service is not null ? $"{service.Id} stays down" : DescribeViolation(run, failure);
-        var known = Failures.Find(each => each.What == what);
-        if (known is null)
+        var service = cluster.RunningServices.FirstOrDefault(each => ClaimIdOf(each) == failure.Id);
+        var description = service is not null ? $"{service.Id} stays down" : DescribeViolation(run, failure);
+        var group = Failures.Find(each => each.Description == description);
+        if (group is null)
         {
-            known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)
+            group = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", description, service)
             {
                 Broken = failure.Promise,
             };
-            Failures.Add(known);
+            Failures.Add(group);
         }
 
-        known.Seeds.Add(run.Seed);
-        known.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(known.Lines)]);
+        group.Seeds.Add(run.Seed);
+        group.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(group.Lines)]);
     }
 
     /// <summary>
@@ -131,16 +133,16 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
             ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
             : failure.Explanation;
 
-    private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));
+    private string TimeAfterStart(int seconds) => TimeText.Write(faultsStart + TimeSpan.FromSeconds(seconds));
 
     private FailureLine LineOf(Failure failure) =>
-        cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id) is { } service
+        cluster.RunningServices.FirstOrDefault(each => ClaimIdOf(each) == failure.Id) is { } service
             ? new(service.Id, Name, FailureLine.Down)
             : new(failure.Id, Name, FailureLine.Unsafe);
 
-    private static string IdOf(RehearsedService service) => $"service-{service.Index + 1}";
+    private static string ClaimIdOf(RehearsedService service) => $"service-{service.Index + 1}";
 
-    private string Claim(RehearsedService service) =>
-        $"    - {{id: {IdOf(service)}, that: \"{service.IsUp}\", after: repaired, "
-        + $"within: {TimeText.Write(_within)}, hold: 10s}}\n";
+    private string RecoveryClaim(RehearsedService service) =>
+        $"    - {{id: {ClaimIdOf(service)}, that: \"{service.UpCondition}\", after: repaired, "
+        + $"within: {TimeText.Write(_recoveryTime)}, hold: 10s}}\n";
 }

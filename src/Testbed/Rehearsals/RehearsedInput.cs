@@ -7,13 +7,13 @@ namespace Ocf.Cli;
 /// <summary>The parsed input files of a rehearsal, with the doctor's findings about them.</summary>
 /// <param name="Origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>
 internal sealed record RehearsedInput(
-    ImportedCluster Source, PacemakerOrigin? Origin, IReadOnlyList<DoctorFinding> Doctor)
+    ImportedCluster Source, PacemakerOrigin? Origin, IReadOnlyList<DoctorFinding> DoctorFindings)
 {
     /// <summary>Reads a single cluster.yaml, or else imports the files of a Pacemaker cluster.</summary>
     /// <exception cref="CommandFailure">No file describes a cluster, or a file has errors.</exception>
     public static RehearsedInput Read(IReadOnlyList<string> paths, Terminal terminal)
     {
-        var files = ClusterSource.Texts(paths, terminal);
+        var files = ClusterSource.ReadFiles(paths, terminal);
         if (files is [var (path, text)] && InputFormat.MayBeYaml(text))
         {
             var cluster = ClusterSource.ReadYaml(path, text, terminal);
@@ -27,9 +27,9 @@ internal sealed record RehearsedInput(
         }
 
         var source = ClusterSource.Import(files, terminal);
-        var cib = CibFile.Among(files);
-        var corosync = InputFormat.Find(files, InputKind.Corosync);
+        var cib = CibFile.SelectFrom(files);
+        var corosync = InputFormat.FindFileOfKind(files, InputKind.Corosync);
         var origin = new PacemakerOrigin(cib, corosync, source);
-        return new(source, origin, [.. DoctorFinding.In(cib, corosync, origin)]);
+        return new(source, origin, [.. DoctorFinding.FindAll(cib, corosync, origin)]);
     }
 }

@@ -28,7 +28,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     public static readonly TimeSpan DefaultFailureTimeout = TimeSpan.FromMinutes(1);
     public static readonly TimeSpan DefaultDelay = TimeSpan.FromSeconds(5);
 
-    private readonly ClusterConfiguration _cluster = rehearsed.Given;
+    private readonly ClusterConfiguration _cluster = rehearsed.Original;
 
     private bool IsPair => _cluster.MemberNodes.Count == 2;
 
@@ -42,7 +42,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// </summary>
     private bool CanAddPowerSwitch => !_cluster.Fencing.Any(DeviceKinds.IsVirtual);
 
-    private Remedy Arbiter => new(
+    private Remedy ArbiterRemedy => new(
         "add an arbiter outside the cluster ('device' under 'quorum')"
         + (_cluster.Quorum.TwoNode ? " in place of 'two-node'" : "")
         + (_cluster.Quorum.HasRules ? " in place of the other quorum rules" : ""),
@@ -62,76 +62,80 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     {
         var fault = rows[0].Fault;
         var services = rows.Select(row => row.Service).ToList();
-        if (rows[0].IsGood)
+        if (rows[0].RecoversSafely)
             return fault.IsDeath
-                ? ShorterMonitors(services.FindAll(IsSlow))
-                : [.. ShorterTimeouts(rows), .. ShorterToken()];
+                ? ProposeShorterMonitors(services.FindAll(HasSlowMonitor))
+                : [.. ProposeShorterTimeouts(rows), .. ProposeShorterToken()];
         // Whether the fault itself takes out a fence device or a whole site. Another power switch is then not proposed.
-        var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
+        var breaksDevice = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].WorstOutage switch
         {
-            null => MoreNodes(services),
-            { Broken: not null } => Safety(),
-            { Cause: OutageCause.Confined } => ForConfinedServices(services, hitsSupply),
+            null => ProposeMoreNodes(services),
+            { Broken: not null } => SafetyRemedies(),
+            { Cause: OutageCause.Confined } => ForConfinedServices(services, breaksDevice),
             // No delay is tried, because it favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" =>
-                [.. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply: false))],
+                [.. QuorumRemedies(), .. CombinePairs(QuorumRemedies(), FallbackRemedies(breaksDevice: false))],
             { Cause: OutageCause.NoQuorum } =>
-                [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
-            { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
+                [.. ProposeDelay(), .. QuorumRemedies(),
+                    .. CombinePairs(QuorumRemedies(), FallbackRemedies(breaksDevice))],
+            { Cause: OutageCause.Unfenced } => FallbackRemedies(breaksDevice),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } =>
-                [.. Delay(), .. HeadStart(), .. Quorum()],
-            _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
+                [.. ProposeDelay(), .. ProposeHeadStart(), .. QuorumRemedies()],
+            _ when fault.IsDeath => [.. RecoveryRemedies(services), .. ProposeShorterMonitors(services)],
             _ when fault.Name == "stop" => ForFailedStop(services),
             _ when services.Exists(each => each.UsesDlm) =>
-                [.. Fencing(), .. MoreNodes(services), .. TicketArbiters()],
-            _ => [.. MoreNodes(services), .. TicketArbiters()],
+                [.. FencingRemedies(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
+            _ => [.. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
         };
     }
 
     /// <param name="service">The service that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
-        service is null ? Safety() : [.. Recovery(service.Needs), .. Fallbacks(hitsSupply: false), .. Quorum()];
+        service is null ? SafetyRemedies() : [.. RecoveryRemedies(service.Dependencies),
+            .. FallbackRemedies(breaksDevice: false), .. QuorumRemedies()];
 
-    private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool hitsSupply)
+    private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool breaksDevice)
     {
         IEnumerable<Remedy> takeover = _cluster.Properties.FencingEnabled
-            ? [.. Fallbacks(hitsSupply), .. Quorum()]
-            : Fencing();
-        return [.. MoreNodes(services), .. Both(MoreNodes(services), takeover)];
+            ? [.. FallbackRemedies(breaksDevice), .. QuorumRemedies()]
+            : FencingRemedies();
+        return [.. ProposeMoreNodes(services), .. CombinePairs(ProposeMoreNodes(services), takeover)];
     }
 
     private IEnumerable<Remedy> ForFailedStop(IReadOnlyList<RehearsedService> services) =>
     [
-        .. Fencing(),
-        .. FenceOnStop(services),
-        .. Both(Fencing(), FenceOnStop(services)),
-        .. MoreNodes(services),
-        .. Quorum(),
-        .. Fallbacks(hitsSupply: false),
+        .. FencingRemedies(),
+        .. ProposeFenceOnStop(services),
+        .. CombinePairs(FencingRemedies(), ProposeFenceOnStop(services)),
+        .. ProposeMoreNodes(services),
+        .. QuorumRemedies(),
+        .. FallbackRemedies(breaksDevice: false),
     ];
 
     /// <summary>
     /// Returns whether a shorter monitor interval would save enough time. A trial that gains more than the interval
     /// shrinks was only lucky with its agents' random durations.
     /// </summary>
-    private static bool IsSlow(RehearsedService service) =>
-        service.Victims.Any(each => service.MonitorOf(each) - DefaultMonitor >= Adviser.LeastGain);
+    private static bool HasSlowMonitor(RehearsedService service) =>
+        service.Victims.Any(each => service.MonitorIntervalOf(each) - DefaultMonitor >= Adviser.MinDowntimeGain);
 
     /// <summary>Combines each first remedy with each second one, unless they have a fix in common.</summary>
-    private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
+    private static IEnumerable<Remedy> CombinePairs(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Fixes.Any(first.Fixes.Contains)).Select(first.And));
 
-    private IEnumerable<Remedy> Safety()
+    private IEnumerable<Remedy> SafetyRemedies()
     {
-        Remedy[] ofSettings = [.. SafeSettings()];
-        Remedy[] together = ofSettings.Length < 2 ? [] : [ofSettings.Aggregate((first, next) => first.And(next))];
-        return [.. ofSettings, .. together, .. SafeQuorum(), .. Both(ofSettings, SafeQuorum())];
+        Remedy[] settingRemedies = [.. SafeSettingRemedies()];
+        Remedy[] combined =
+            settingRemedies.Length < 2 ? [] : [settingRemedies.Aggregate((first, next) => first.And(next))];
+        return [.. settingRemedies, .. combined, .. SafeQuorumRemedies(),
+            .. CombinePairs(settingRemedies, SafeQuorumRemedies())];
     }
 
-    private IEnumerable<Remedy> SafeSettings()
+    private IEnumerable<Remedy> SafeSettingRemedies()
     {
         if (_cluster.Properties is { FencingEnabled: true, StartupFencing: false })
             yield return new(
@@ -141,7 +145,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             yield return new(
                 $"fence by power, as with '{PowerAgent}', in the place of the storage devices",
                 [new Fix.FenceByPower()], cluster => WithDevices(cluster, ByPower));
-        var asynchronous = OfMembers(
+        var asynchronous = MemberRemedies(
             rehearsed.Services, "synchronous replication, unless it can afford the loss",
             (_, each) => each.HasLocalData && each.Parameters.Any(UnsafeSetting.IsAsynchronous), Synchronous,
             id => new Fix.SynchronousReplication(id));
@@ -164,33 +168,34 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         ClusterConfiguration cluster, Func<FencingDevice, FencingDevice> change) => cluster with
     {
         Fencing = [.. cluster.Fencing.Select(change)],
-        Topology = [.. cluster.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(change)]))],
+        Topology =
+            [.. cluster.Topology.Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(change)]))],
     };
 
-    private IEnumerable<Remedy> SafeQuorum()
+    private IEnumerable<Remedy> SafeQuorumRemedies()
     {
-        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return Fencing();
+        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return FencingRemedies();
         var wait = new Remedy(
             "write 'wait-for-all: true' under 'quorum'", [new Fix.WaitForAll()],
             cluster => cluster with { Quorum = cluster.Quorum with { WaitForAll = true } });
         return _cluster.Properties.FencingEnabled
-            ? [wait, .. Both([wait], Delay()), .. Quorum()]
-            : [.. Fencing(), .. Both(Fencing(), [wait])];
+            ? [wait, .. CombinePairs([wait], ProposeDelay()), .. QuorumRemedies()]
+            : [.. FencingRemedies(), .. CombinePairs(FencingRemedies(), [wait])];
     }
 
-    private IEnumerable<Remedy> Fencing()
+    private IEnumerable<Remedy> FencingRemedies()
     {
         if (_cluster.Properties.FencingEnabled) return [];
-        var on = new Remedy(
+        var enableFencing = new Remedy(
             "turn fencing on ('fencing-enabled: true')", [new Fix.EnableFencing()],
             cluster => cluster with { Properties = cluster.Properties with { FencingEnabled = true } });
-        var ways = new List<Remedy>();
-        if (_cluster.Fencing.Count > 0) ways.Add(on);
-        if (CanAddPowerSwitch) ways.Add(on.And(PowerSwitch()));
-        return [.. ways, .. Both(ways, Quorum())];
+        var options = new List<Remedy>();
+        if (_cluster.Fencing.Count > 0) options.Add(enableFencing);
+        if (CanAddPowerSwitch) options.Add(enableFencing.And(PowerSwitchRemedy()));
+        return [.. options, .. CombinePairs(options, QuorumRemedies())];
     }
 
-    private IEnumerable<Remedy> Quorum()
+    private IEnumerable<Remedy> QuorumRemedies()
     {
         if (IsPair && _cluster.Quorum is { TwoNode: false, HasRules: false })
             yield return new(
@@ -201,30 +206,31 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             {
                 Nodes = [.. cluster.Nodes.Select(node => node with { Votes = Math.Min(1, node.Votes) })],
             });
-        if (_cluster.Quorum.Witness is null && _cluster.MemberNodes.Count > 1) yield return Arbiter;
+        if (_cluster.Quorum.Witness is null && _cluster.MemberNodes.Count > 1) yield return ArbiterRemedy;
     }
 
     /// <summary>Proposes a further fencing level: a power switch, or the nodes' watchdogs.</summary>
-    private IEnumerable<Remedy> Fallbacks(bool hitsSupply)
+    private IEnumerable<Remedy> FallbackRemedies(bool breaksDevice)
     {
-        if (!hitsSupply && CanAddPowerSwitch) yield return PowerSwitch();
+        if (!breaksDevice && CanAddPowerSwitch) yield return PowerSwitchRemedy();
         if (HasWatchdog) yield break;
-        var timeout = TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(LeastWait(_cluster.Timing).TotalSeconds)));
-        var watchdog = LastLevel(
+        var timeout =
+            TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(MinWatchdogTimeout(_cluster.Timing).TotalSeconds)));
+        var watchdog = LastLevelRemedy(
             "add the nodes' watchdogs as the last fencing level "
             + $"('fence_watchdog', 'timeout: {TimeText.Write(timeout)}')",
             FencingDevice.WatchdogAgent, timeout, new Fix.AddWatchdogs(timeout));
-        yield return _cluster.Quorum.TwoNode ? Arbiter.And(watchdog) : watchdog;
+        yield return _cluster.Quorum.TwoNode ? ArbiterRemedy.And(watchdog) : watchdog;
     }
 
     /// <summary>
     /// Returns the remedy that adds a power switch. A Pacemaker pair also gets a delay, whereas an Ocf pair gives one
     /// node a head start by itself.
     /// </summary>
-    private Remedy PowerSwitch()
+    private Remedy PowerSwitchRemedy()
     {
         var device = PowerAgent == Platform.PduAgent ? "a switched PDU, such as" : "the fence agent of your cloud,";
-        var added = LastLevel(
+        var added = LastLevelRemedy(
             $"add {device} '{PowerAgent}', as the last fencing level", PowerAgent,
             _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
         if (origin is null || !CanRace(_cluster)) return added;
@@ -240,42 +246,44 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>Returns the remedy that adds a device for all nodes as their last fencing level.</summary>
-    private static Remedy LastLevel(string text, string agent, TimeSpan timeout, Fix fix) => new(text, [fix], cluster =>
-    {
-        var device = new FencingDevice(
-            cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, Parameters: [], timeout,
-            new TimeSpan[cluster.Nodes.Count]);
-        var levels = cluster.Topology.Select(level => level.Target).Distinct()
-            .Select(node => new FencingLevel(node, [device]));
-        return cluster with { Fencing = [.. cluster.Fencing, device], Topology = [.. cluster.Topology, .. levels] };
-    });
+    private static Remedy LastLevelRemedy(string text, string agent, TimeSpan timeout, Fix fix) =>
+        new(text, [fix], cluster =>
+        {
+            var device = new FencingDevice(
+                cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, Parameters: [], timeout,
+                new TimeSpan[cluster.Nodes.Count]);
+            var levels = cluster.Topology.Select(level => level.Target).Distinct()
+                .Select(node => new FencingLevel(node, [device]));
+            return cluster with { Fencing = [.. cluster.Fencing, device], Topology = [.. cluster.Topology, .. levels] };
+        });
 
     /// <summary>
     /// Proposes a poison pill delay for a pair. Both nodes reset unless one reads its own pill before it writes the
     /// other's.
     /// </summary>
-    private IEnumerable<Remedy> Delay() => _cluster.Fencing.Where(each => _cluster.Quorum.TwoNode && each.IsPoisonPill)
-        .Take(1).Select(pill => Delay(pill, pill.Timeout / 3));
+    private IEnumerable<Remedy> ProposeDelay() =>
+        _cluster.Fencing.Where(each => _cluster.Quorum.TwoNode && each.IsPoisonPill)
+            .Take(1).Select(pill => ProposeDelay(pill, pill.Timeout / 3));
 
     /// <summary>
     /// Proposes a delay that makes one node of a pair wait until the other has had time to switch it off.
     /// </summary>
-    private IEnumerable<Remedy> HeadStart()
+    private IEnumerable<Remedy> ProposeHeadStart()
     {
         if (!IsPair || HasWatchdog) yield break;
         var devices = _cluster.LevelsOf(_cluster.MemberNodes.Lowest).SelectMany(level => level.Devices);
         if (devices.FirstOrDefault(each => !each.IsKdump) is { } device)
-            yield return Delay(device, rehearsed.OffTakes(device) + TimeSpan.FromSeconds(5));
+            yield return ProposeDelay(device, rehearsed.PowerOffTime(device) + TimeSpan.FromSeconds(5));
     }
 
     /// <summary>Returns the remedy that makes the last node wait before it fences, so the first node wins.</summary>
-    private Remedy Delay(FencingDevice device, TimeSpan least)
+    private Remedy ProposeDelay(FencingDevice device, TimeSpan minDelay)
     {
         var node = _cluster.MemberNodes.Select(each => each)[^1];
         var delays = new TimeSpan[_cluster.Nodes.Count];
-        var time = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
+        var time = TimeSpan.FromSeconds(Math.Ceiling(minDelay.TotalSeconds));
         delays[node.Index] = time;
-        return OfDevices(
+        return DeviceRemedy(
             $"give {device.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(time)}}}' as its only delay",
             [device], id => new Fix.Delay(id, _cluster.MemberNodes.Lowest, time),
             each => each with { Delays = delays, DelayMax = default });
@@ -285,20 +293,21 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Proposes the default token and a shorter watchdog wait. The import lengthens that wait to what Corosync's long
     /// token requires in Ocf.
     /// </summary>
-    private IEnumerable<Remedy> ShorterToken()
+    private IEnumerable<Remedy> ProposeShorterToken()
     {
         if (origin?.WatchdogWait is not { } wait) yield break;
-        if (_cluster.Fencing is not [{ Agent: FencingDevice.WatchdogAgent } it]) yield break;
+        if (_cluster.Fencing is not [{ Agent: FencingDevice.WatchdogAgent } watchdog]) yield break;
         var timing = TimingOptions.Default;
-        var timeout = TimeSpan.FromSeconds(Math.Ceiling(Math.Max(wait.TotalSeconds, LeastWait(timing).TotalSeconds)));
-        if (it.Timeout - timeout >= Adviser.LeastGain)
+        var timeout =
+            TimeSpan.FromSeconds(Math.Ceiling(Math.Max(wait.TotalSeconds, MinWatchdogTimeout(timing).TotalSeconds)));
+        if (watchdog.Timeout - timeout >= Adviser.MinDowntimeGain)
             yield return new(
                 $"remove 'timing' if the network allows a token of {TimeText.Write(timing.Token)}, "
-                + $"and give {it.Id} 'timeout: {TimeText.Write(timeout)}'", [new Fix.ShortenToken()],
-                cluster => cluster with { Timing = timing, Fencing = [it with { Timeout = timeout }] });
+                + $"and give {watchdog.Id} 'timeout: {TimeText.Write(timeout)}'", [new Fix.ShortenToken()],
+                cluster => cluster with { Timing = timing, Fencing = [watchdog with { Timeout = timeout }] });
     }
 
-    private TimeSpan LeastWait(TimingOptions timing) => _cluster.Quorum.Witness is { } witness
+    private TimeSpan MinWatchdogTimeout(TimingOptions timing) => _cluster.Quorum.Witness is { } witness
         ? WatchdogTimes.LeastWith(witness, timing)
         : timing.Token * WatchdogTimes.LeastTokens;
 
@@ -306,46 +315,48 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Proposes shorter timeouts for devices that have a later level to fall back on. The new timeouts stay far above
     /// the time that the devices need.
     /// </summary>
-    private IEnumerable<Remedy> ShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
+    private IEnumerable<Remedy> ProposeShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
     {
-        var longest = rows.Max(row => row.Worst);
-        var early = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
+        var longest = rows.Max(row => row.WorstDowntime);
+        var earlyDevices = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
             .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
             .DistinctBy(each => each.Id).ToList();
-        if (early.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
+        if (earlyDevices.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
         // A kdump device gets 30 s. Any other gets 2.5 times its power-off time, rounded up to a multiple of 10 s.
         var timeout = TimeSpan.FromSeconds(
-            early.Max(each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.OffTakes(each).TotalSeconds / 4)));
-        early.RemoveAll(each => each.Timeout <= timeout);
-        if (early.Count > 0)
-            yield return OfDevices(
-                $"give {Rehearsal.List(early.Select(each => each.Id))} 'timeout: {TimeText.Write(timeout)}', "
-                + "if a test shows that this is enough", early, id => new Fix.DeviceTimeout(id, timeout),
+            earlyDevices.Max(
+                each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.PowerOffTime(each).TotalSeconds / 4)));
+        earlyDevices.RemoveAll(each => each.Timeout <= timeout);
+        if (earlyDevices.Count > 0)
+            yield return DeviceRemedy(
+                $"give {Rehearsal.FormatList(earlyDevices.Select(each => each.Id))} 'timeout: {TimeText.Write(timeout)}', "
+                + "if a test shows that this is enough", earlyDevices, id => new Fix.DeviceTimeout(id, timeout),
                 device => device with { Timeout = timeout });
     }
 
     /// <summary>Returns the remedy that applies a change to each of the given fence devices.</summary>
-    private static Remedy OfDevices(
-        string text, List<FencingDevice> some, Func<string, Fix> fix, Func<FencingDevice, FencingDevice> change) =>
-        new(text, some.ConvertAll(each => fix(each.Id)), cluster => cluster with
+    private static Remedy DeviceRemedy(
+        string text, List<FencingDevice> affected, Func<string, Fix> fix, Func<FencingDevice, FencingDevice> change) =>
+        new(text, affected.ConvertAll(each => fix(each.Id)), cluster => cluster with
         {
-            Fencing = [.. cluster.Fencing.Select(each => some.Exists(one => one.Id == each.Id) ? change(each) : each)],
+            Fencing = [.. cluster.Fencing
+                .Select(each => affected.Exists(device => device.Id == each.Id) ? change(each) : each)],
         });
 
     /// <summary>Proposes settings that let a dead resource be restarted: each alone, and then all together.</summary>
-    private static IEnumerable<Remedy> Recovery(IReadOnlyList<RehearsedService> services)
+    private static IEnumerable<Remedy> RecoveryRemedies(IReadOnlyList<RehearsedService> services)
     {
         Remedy[] all =
         [
-            .. OfMembers(
-                services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsHelper(each),
+            .. MemberRemedies(
+                services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsSapHelper(each),
                 WithDefaultMonitor, id => new Fix.Monitor(id)),
-            .. OfMembers(
+            .. MemberRemedies(
                 services, "'on-fail: {monitor: restart}'",
                 (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
                 each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } },
                 id => new Fix.Response(id, "monitor", OnFail.Restart)),
-            .. OfMembers(
+            .. MemberRemedies(
                 services, "'failure-timeout: 1m'",
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
                 each => each with { FailureTimeout = DefaultFailureTimeout }, id => new Fix.FailureTimeout(id)),
@@ -353,14 +364,15 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         return all.Length < 2 ? all : [.. all, all.Aggregate((first, next) => first.And(next))];
     }
 
-    private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
-        services, "'monitor: 10s'",
-        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor,
-        WithDefaultMonitor, id => new Fix.Monitor(id));
+    private static IEnumerable<Remedy> ProposeShorterMonitors(IReadOnlyList<RehearsedService> services) =>
+        MemberRemedies(
+            services, "'monitor: 10s'",
+            (service, each) => service.Victims.Contains(each) && service.MonitorIntervalOf(each) > DefaultMonitor,
+            WithDefaultMonitor, id => new Fix.Monitor(id));
 
     private static Resource WithDefaultMonitor(Resource resource) => resource with { Monitor = DefaultMonitor };
 
-    private static IEnumerable<Remedy> FenceOnStop(IReadOnlyList<RehearsedService> services) => OfMembers(
+    private static IEnumerable<Remedy> ProposeFenceOnStop(IReadOnlyList<RehearsedService> services) => MemberRemedies(
         services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
         each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
         id => new Fix.Response(id, "stop", OnFail.Fence));
@@ -368,7 +380,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// <summary>
     /// Returns the remedy that gives a setting to every member resource that lacks it; nothing if none does.
     /// </summary>
-    private static IEnumerable<Remedy> OfMembers(
+    private static IEnumerable<Remedy> MemberRemedies(
         IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
         Func<Resource, Resource> change, Func<string, Fix> fix)
     {
@@ -376,7 +388,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             .Select(WrittenId).Distinct().ToList();
         if (ids.Count > 0)
             yield return new(
-                $"give {Rehearsal.List(ids)} {setting}", [.. ids.Select(fix)],
+                $"give {Rehearsal.FormatList(ids)} {setting}", [.. ids.Select(fix)],
                 cluster => SimulatedCluster.Map(cluster, group => group with
                 {
                     Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
@@ -390,44 +402,47 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Proposes ways to allow the services on more nodes. A ban left behind by a move comes first, because any other
     /// ban may be intentional.
     /// </summary>
-    private IEnumerable<Remedy> MoreNodes(IReadOnlyList<RehearsedService> services)
+    private IEnumerable<Remedy> ProposeMoreNodes(IReadOnlyList<RehearsedService> services)
     {
         const string Proviso = "if the other nodes can run it";
         var bans = new Bans(rehearsed.Cluster);
-        var needs = services.SelectMany(each => each.Needs).Distinct().ToList();
+        var needs = services.SelectMany(each => each.Dependencies).Distinct().ToList();
         Remedy[] all =
         [
-            .. Open(ids => $"remove the ban that a move of {ids} has left behind",
-                each => bans.Avoided(each) & (origin?.LeftoverBans(each.Id) ?? NodeSet.Empty), lifts: true),
-            .. Open(ids => $"remove the ban of {ids}, {Proviso}", each => bans.Avoided(each), lifts: true),
-            .. Open(ids => $"give {ids} a 'prefer' for each node, {Proviso}",
-                each => bans.NotAdmitted(each) - bans.Avoided(each), lifts: false),
+            .. ProposeAllowing(ids => $"remove the ban that a move of {ids} has left behind",
+                each => bans.AvoidedNodes(each) & (origin?.LeftoverBans(each.Id) ?? NodeSet.Empty), removesBan: true),
+            .. ProposeAllowing(
+                ids => $"remove the ban of {ids}, {Proviso}", each => bans.AvoidedNodes(each), removesBan: true),
+            .. ProposeAllowing(ids => $"give {ids} a 'prefer' for each node, {Proviso}",
+                each => bans.NotAdmittedNodes(each) - bans.AvoidedNodes(each), removesBan: false),
         ];
         return all.DistinctBy(each => each.Key);
 
-        IEnumerable<Remedy> Open(Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool lifts)
+        IEnumerable<Remedy> ProposeAllowing(
+            Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool removesBan)
         {
-            var some = needs.FindAll(each => !nodes(each).IsEmpty);
-            if (some.Count == 0) yield break;
-            var description = text(Rehearsal.List(some.Select(each => each.Id)));
-            var fixes = some.ConvertAll<Fix>(service =>
-                lifts ? new Fix.Unban(service.Id, nodes(service)) : new Fix.Admit(service.Id, nodes(service)));
-            yield return new(description, fixes, cluster => some.Aggregate(cluster, AllowService));
+            var affected = needs.FindAll(each => !nodes(each).IsEmpty);
+            if (affected.Count == 0) yield break;
+            var description = text(Rehearsal.FormatList(affected.Select(each => each.Id)));
+            var fixes = affected.ConvertAll<Fix>(service =>
+                removesBan ? new Fix.Unban(service.Id, nodes(service)) : new Fix.Admit(service.Id, nodes(service)));
+            yield return new(description, fixes, cluster => affected.Aggregate(cluster, AllowService));
 
-            ClusterConfiguration AllowService(ClusterConfiguration last, RehearsedService service) => lifts
-                ? new Bans(last).Lift(service, nodes(service))
-                : new Bans(last).Raise(service, nodes(service), least: 1);
+            ClusterConfiguration AllowService(ClusterConfiguration current, RehearsedService service) => removesBan
+                ? new Bans(current).Lift(service, nodes(service))
+                : new Bans(current).RaiseScores(service, nodes(service), minScore: 1);
         }
     }
 
-    private IEnumerable<Remedy> TicketArbiters()
+    private IEnumerable<Remedy> ProposeTicketArbiters()
     {
         if (_cluster.ArbitratedTickets.Any(ticket => ticket.Arbiters.Count < 3))
             yield return new(
                 "give each ticket three arbiters at three sites", [new Fix.AddTicketArbiters()],
-                cluster => cluster with { ArbitratedTickets = [.. cluster.ArbitratedTickets.Select(WithThree)] });
+                cluster =>
+                    cluster with { ArbitratedTickets = [.. cluster.ArbitratedTickets.Select(WithThreeArbiters)] });
 
-        static ArbitratedTicket WithThree(ArbitratedTicket ticket) => ticket with
+        static ArbitratedTicket WithThreeArbiters(ArbitratedTicket ticket) => ticket with
         {
             Arbiters =
             [

@@ -23,29 +23,29 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
         ("quit", "leave"),
     ];
 
-    private static readonly string[] Words = [.. Commands.Select(command => command.Usage.Split(' ')[0])];
+    private static readonly string[] CommandNames = [.. Commands.Select(command => command.Usage.Split(' ')[0])];
 
     /// <returns>Success, or a usage error if any command was invalid.</returns>
     public int Run()
     {
-        var code = ExitCode.Success;
+        var exitCode = ExitCode.Success;
         terminal.Error.WriteLine("Type 'help' for the commands.");
         while (ReadLine() is { } line)
         {
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             if (words.Length == 0) continue;
             if (words[0] == "quit") break;
-            if (Execute(words[0], words.ElementAtOrDefault(1)) is not { } wrong) continue;
-            terminal.Error.WriteLine($"ocf: {wrong}");
-            code = ExitCode.Usage;
+            if (Execute(words[0], words.ElementAtOrDefault(1)) is not { } error) continue;
+            terminal.Error.WriteLine($"ocf: {error}");
+            exitCode = ExitCode.Usage;
         }
 
-        return code;
+        return exitCode;
     }
 
     private string? ReadLine()
     {
-        if (terminal.OutputIsLive) terminal.Output.Write("> ");
+        if (terminal.IsOutputInteractive) terminal.Output.Write("> ");
         return terminal.Input.ReadLine();
     }
 
@@ -72,20 +72,20 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 text.ShowPosition();
                 return null;
             default:
-                return Go(command, argument);
+                return Navigate(command, argument);
         }
     }
 
     /// <summary>Executes a command that moves through the run. Returns an error message, or null on success.</summary>
-    private string? Go(string command, string? argument)
+    private string? Navigate(string command, string? argument)
     {
         var before = machine.Look();
         var count = 1L;
-        var isNumber = argument is null
+        var isValidCount = argument is null
             || (long.TryParse(argument, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count > 0);
         switch (command)
         {
-            case "step" or "back" or "event" when !isNumber:
+            case "step" or "back" or "event" when !isValidCount:
                 return $"'{argument}' is not a number of events";
             case "step":
                 machine.GoTo(machine.Event + count);
@@ -99,7 +99,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 machine.GoTo(count);
                 break;
             case "at":
-                if (TimeText.Read(argument ?? "", out var time) is { } wrong) return wrong;
+                if (TimeText.Read(argument ?? "", out var time) is { } error) return error;
                 machine.GoTo(time);
                 break;
             case "end":
@@ -107,11 +107,11 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
                 break;
             case "next":
                 machine.GoToNext(
-                    change => argument is null || change.What.Kind == argument || IsAbout(change, argument));
+                    change => argument is null || change.What.Kind == argument || IsOnNode(change, argument));
                 break;
             default:
-                var near = Spelling.Nearest(command, Words);
-                var hint = near is null ? "" : $"; did you mean '{near}'?";
+                var suggestion = Spelling.Nearest(command, CommandNames);
+                var hint = suggestion is null ? "" : $"; did you mean '{suggestion}'?";
                 return $"'{command}' is no command{hint} ('help' lists them)";
         }
 
@@ -120,6 +120,6 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
         return null;
     }
 
-    private bool IsAbout(KeyEvent change, string name) =>
+    private bool IsOnNode(KeyEvent change, string name) =>
         change.Node is { } node && scenario.Cluster.NameOf(node) == name;
 }

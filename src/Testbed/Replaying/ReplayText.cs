@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <summary>Prints the position, the node states and the causal chain in a replay.</summary>
 internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Terminal terminal)
 {
-    private const int CausesShown = 20;
+    private const int MaxCausesShown = 20;
 
     private readonly TextWriter _output = terminal.Output;
 
@@ -16,21 +16,22 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
     {
         var events = machine.Recording.Events;
         if (events.Count == 0) _output.WriteLine("before the first event");
-        else if (machine.Event > events.Count) _output.WriteLine($"event {Words.Number(machine.Event)}");
+        else if (machine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(machine.Event)}");
         else _output.WriteLine(Describe(events[^1]));
-        foreach (var change in machine.Story.Where(change => change.Number == machine.Event)) ShowStory(change);
-        if (machine.Bug != "") _output.WriteLine(terminal.Bad($"  the run ends with a bug of Ocf: {machine.Bug}"));
+        foreach (var change in machine.Story.Where(change => change.Number == machine.Event)) ShowKeyEvent(change);
+        if (machine.Bug != "")
+            _output.WriteLine(terminal.ColorFailure($"  the run ends with a bug of Ocf: {machine.Bug}"));
         else if (machine.IsOver) _output.WriteLine("  the run is over");
     }
 
     /// <param name="node">The name of the node to show; null for all nodes.</param>
     public void ShowState(string? node)
     {
-        foreach (var shown in machine.Look().Nodes)
+        foreach (var nodeState in machine.Look().Nodes)
         {
-            if (node is not null && shown.Name != node) continue;
-            _output.WriteLine(shown.Name);
-            foreach (var section in shown.Sections)
+            if (node is not null && nodeState.Name != node) continue;
+            _output.WriteLine(nodeState.Name);
+            foreach (var section in nodeState.Sections)
                 foreach (var (index, line) in section.Lines.Index())
                     _output.WriteLine($"  {(index == 0 ? section.Name : ""),-13} {line.Name}: {line.Value}");
         }
@@ -47,23 +48,23 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
     /// <summary>Prints the current event and the chain of its causes.</summary>
     public void ShowCauses()
     {
-        RecordedEvent? shown = null;
-        var alike = 0;
+        RecordedEvent? lastShown = null;
+        var repeats = 0;
         var lines = 0;
         foreach (var recorded in machine.Recording.CausesOf(machine.Event))
         {
-            if (shown is { } last && AreAlike(last, recorded))
+            if (lastShown is { } last && AreAlike(last, recorded))
             {
-                alike++;
+                repeats++;
                 continue;
             }
 
-            ShowAlike(alike);
+            ShowRepeatCount(repeats);
             lines++;
-            if (lines > CausesShown) break;
-            _output.WriteLine($"{(shown is null ? "" : "because ")}{Describe(recorded)}");
-            shown = recorded;
-            alike = 0;
+            if (lines > MaxCausesShown) break;
+            _output.WriteLine($"{(lastShown is null ? "" : "because ")}{Describe(recorded)}");
+            lastShown = recorded;
+            repeats = 0;
         }
     }
 
@@ -75,12 +76,12 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         one.Kind == other.Kind && one.Node == other.Node && one.Content is not null
         && EventWords.NameOf(one.Content) == EventWords.NameOf(other.Content);
 
-    private void ShowAlike(int count)
+    private void ShowRepeatCount(int count)
     {
-        if (count > 0) _output.WriteLine($"        and {Words.Count(count, "event")} like it before");
+        if (count > 0) _output.WriteLine($"        and {HumanFormat.Count(count, "event")} like it before");
     }
 
-    private void ShowStory(KeyEvent change)
+    private void ShowKeyEvent(KeyEvent change)
     {
         var subject = change.Node is { } node ? scenario.Cluster.NameOf(node) + " " : "";
         _output.WriteLine($"  {subject}{change.Text}");
@@ -88,20 +89,21 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
 
     private string Describe(in RecordedEvent recorded)
     {
-        var at = $"event {Words.Number(recorded.Number)} at {Words.Moment(new TimeSpan(recorded.Time))}";
+        var prefix =
+            $"event {HumanFormat.Number(recorded.Number)} at {HumanFormat.RunTime(new TimeSpan(recorded.Time))}";
         var subject = recorded.Node is { } node ? scenario.Cluster.NameOf(node) : "";
-        var what = EventWords.NameOf(recorded.Content);
-        var part = recorded.Component < 0 ? "" : machine.Recording.Roles[recorded.Component];
+        var contentName = EventWords.NameOf(recorded.Content);
+        var component = recorded.Component < 0 ? "" : machine.Recording.Roles[recorded.Component];
         return recorded.Kind switch
         {
-            RecordedKind.Message => $"{at}: {subject} receives {what} from {NameOf(recorded.From)}",
-            RecordedKind.Alarm => $"{at}: {subject} {part} is woken by {what}",
-            RecordedKind.Durable => $"{at}: {subject} has its write on disk",
-            RecordedKind.Reply => $"{at}: {subject} {part} is answered {recorded.Content}",
-            RecordedKind.Command => $"{at}: {subject} is commanded {recorded.Content}",
-            RecordedKind.Boot => $"{at}: {subject} has booted",
-            RecordedKind.Scenario => $"{at}: the scenario goes on",
-            _ => $"{at}: a disk, a power switch or an agent goes on",
+            RecordedKind.Message => $"{prefix}: {subject} receives {contentName} from {NameOf(recorded.From)}",
+            RecordedKind.Alarm => $"{prefix}: {subject} {component} is woken by {contentName}",
+            RecordedKind.Durable => $"{prefix}: {subject} has its write on disk",
+            RecordedKind.Reply => $"{prefix}: {subject} {component} is answered {recorded.Content}",
+            RecordedKind.Command => $"{prefix}: {subject} is commanded {recorded.Content}",
+            RecordedKind.Boot => $"{prefix}: {subject} has booted",
+            RecordedKind.Scenario => $"{prefix}: the scenario goes on",
+            _ => $"{prefix}: a disk, a power switch or an agent goes on",
         };
     }
 

@@ -13,7 +13,7 @@ internal static class TraceFiles
     private const int MaxBytes = 1 << 28;
 
     /// <summary>Creates the arguments of a command that shows one run: a scenario with a seed, or a trace.</summary>
-    public static (Argument<string> File, Option<ulong?> Seed) OneRun() => (
+    public static (Argument<string> File, Option<ulong?> Seed) CreateRunArguments() => (
         new Argument<string>("FILE|TRACE")
         {
             Description = "A scenario file, or a run that --record or the --results of a search wrote down",
@@ -28,13 +28,13 @@ internal static class TraceFiles
 
     public static void Record(string path, Scenario scenario, ulong seed, Terminal terminal)
     {
-        var (_, trace) = RunTrace.Record(scenario, seed, RunOptions.Default, ProgramText.Identity, search: "");
+        var (_, trace) = RunTrace.Record(scenario, seed, RunOptions.Default, BuildIdentity.Identity, search: "");
         Write(path, trace);
         terminal.Error.WriteLine($"wrote {path}");
     }
 
     public static void Write(string path, RunTrace trace) =>
-        WholeFile.Write(path, stream => TraceWriter.Write(trace, stream));
+        AtomicOutputFile.Write(path, stream => TraceWriter.Write(trace, stream));
 
     /// <summary>
     /// Returns whether a file begins like a trace. If so it is treated as one, even if the rest is damaged.
@@ -42,7 +42,7 @@ internal static class TraceFiles
     public static bool IsTrace(string path)
     {
         if (!File.Exists(path)) return false;
-        return Reading(path, () =>
+        return ReadOrFail(path, () =>
         {
             Span<byte> start = stackalloc byte[64];
             using var stream = File.OpenRead(path);
@@ -60,32 +60,32 @@ internal static class TraceFiles
             throw new CommandFailure(ExitCode.Usage, $"'{path}' is one run already: leave out --seed");
         try
         {
-            if (Reading(path, () => new FileInfo(path).Length) > MaxBytes)
+            if (ReadOrFail(path, () => new FileInfo(path).Length) > MaxBytes)
                 throw new CommandFailure(ExitCode.Usage, $"'{path}' is longer than 256 MiB: that is no trace of ours");
-            return TraceReader.Read(Reading(path, () => File.ReadAllBytes(path)));
+            return TraceReader.Read(ReadOrFail(path, () => File.ReadAllBytes(path)));
         }
-        catch (TraceFault fault)
+        catch (TraceFault exception)
         {
-            throw new CommandFailure(ExitCode.Usage, $"{path}:{fault.Place}: {fault.Message}");
+            throw new CommandFailure(ExitCode.Usage, $"{path}:{exception.Place}: {exception.Message}");
         }
     }
 
     /// <summary>Returns the seed for running a scenario, and fails if none was given.</summary>
-    public static ulong SeedOf(string path, ulong? seed) => seed ?? throw new CommandFailure(
+    public static ulong RequireSeed(string path, ulong? seed) => seed ?? throw new CommandFailure(
         ExitCode.Usage, File.Exists(path)
             ? $"'{path}' is a scenario, and no trace of a run: say which run of it with --seed N"
             : $"there is no file '{path}'");
 
     /// <summary>Runs a read operation, and turns an I/O error into a usage error that names the file.</summary>
-    private static T Reading<T>(string path, Func<T> read)
+    private static T ReadOrFail<T>(string path, Func<T> read)
     {
         try
         {
             return read();
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.Usage, $"cannot read '{path}': {fault.Message}");
+            throw new CommandFailure(ExitCode.Usage, $"cannot read '{path}': {exception.Message}");
         }
     }
 }

@@ -5,7 +5,7 @@ namespace Ocf.Cli;
 /// <summary>Provides the help text that explains a failed claim or invariant in a list of findings.</summary>
 internal static class ClaimHelp
 {
-    public static string Of(ClaimReport claim, Testbed testbed) => claim.Kind switch
+    public static string HelpFor(ClaimReport claim, Testbed testbed) => claim.Kind switch
     {
         "always" => "The claim must hold after every event of every run.",
         "never" => "What the claim says must hold after no event of any run.",

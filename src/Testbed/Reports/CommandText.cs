@@ -6,7 +6,8 @@ namespace Ocf.Cli;
 /// <param name="Verb">The subcommand, such as <c>sim run</c>.</param>
 internal sealed record CommandText(string Verb, string FileName)
 {
-    private static readonly char[] NeedQuotes = [' ', '\'', '"', '$', '*', '?', '(', ')', '&', ';', '<', '>', '|', '`'];
+    private static readonly char[] ShellSpecialCharacters =
+        [' ', '\'', '"', '$', '*', '?', '(', ')', '&', ';', '<', '>', '|', '`'];
 
     /// <summary>
     /// The name by which the program was invoked. The script <c>./ocf</c> passes it in the environment.
@@ -19,5 +20,5 @@ internal sealed record CommandText(string Verb, string FileName)
     public string RepeatSeed(ulong seed) => $"{Program} {Verb} {Quoted(FileName)} --seed {seed}";
 
     public static string Quoted(string word) =>
-        word.IndexOfAny(NeedQuotes) < 0 ? word : $"'{word.Replace("'", "'\\''")}'";
+        word.IndexOfAny(ShellSpecialCharacters) < 0 ? word : $"'{word.Replace("'", "'\\''")}'";
 }

@@ -12,7 +12,7 @@ internal sealed class ConsoleReport(Terminal terminal)
     /// </summary>
     private const string Unseen = "unseen";
 
-    private const int FailuresShown = 3;
+    private const int MaxFailuresShown = 3;
 
     private readonly TextWriter _out = terminal.Output;
 
@@ -20,7 +20,7 @@ internal sealed class ConsoleReport(Terminal terminal)
     {
         if (report.Scenarios.Count == 1) WriteFull(report.Scenarios[0]);
         else foreach (var scenario in report.Scenarios) WriteShort(scenario);
-        _out.WriteLine($"{report.Passed} passed, {report.Scenarios.Count - report.Passed} failed");
+        _out.WriteLine($"{report.PassedCount} passed, {report.Scenarios.Count - report.PassedCount} failed");
     }
 
     private void WriteFull(ScenarioReport scenario)
@@ -28,36 +28,37 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine(scenario.Name);
         _out.WriteLine(scenario.Summary);
         _out.WriteLine();
-        if (scenario.Story.Count > 0) WriteStory(scenario);
+        if (scenario.Story.Count > 0) WriteKeyEvents(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
-        var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        var exercised = idle[false];
-        var notExercised = idle[true];
+        var byIsNotExercised = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
+        var exercised = byIsNotExercised[false];
+        var notExercised = byIsNotExercised[true];
         foreach (var claim in exercised) WriteClaim(claim, explain: true, IsPremature(claim, scenario));
         JudgementText.WriteNotExercised(notExercised.Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         _out.WriteLine();
         foreach (var line in Totals(scenario)) _out.WriteLine(line);
-        if (scenario.Excused.Line is { } share) _out.WriteLine(share);
+        if (scenario.Excused.Line is { } exemptionLine) _out.WriteLine(exemptionLine);
         if (scenario.Note != "") _out.WriteLine(scenario.Note);
-        _out.WriteLine(Measures(scenario));
-        _out.WriteLine(Identity(scenario));
+        _out.WriteLine(FormatTimes(scenario));
+        _out.WriteLine(FormatSeedsAndHash(scenario));
         _out.WriteLine($"repeat: {scenario.Repeat}");
     }
 
     private void WriteShort(ScenarioReport scenario)
     {
-        _out.WriteLine($"{Mark(scenario.Verdict)}  {scenario.Name}: {Measures(scenario)}, {Identity(scenario)}");
+        _out.WriteLine(
+            $"{FormatVerdict(scenario.Verdict)}  {scenario.Name}: {FormatTimes(scenario)}, {FormatSeedsAndHash(scenario)}");
         if (scenario.Note != "") _out.WriteLine($"        {scenario.Note}");
         foreach (var claim in scenario.Claims)
         {
             var isFailedOrOpen = claim.Verdict != Verdict.Held && !claim.IsUnseen;
-            if (isFailedOrOpen || JudgementText.Reasons(claim.Judgements).Any())
+            if (isFailedOrOpen || JudgementText.ListReasons(claim.Judgements).Any())
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
         }
 
-        if (scenario.Excused is { Excused: > 0, Line: { } share }) _out.WriteLine($"        {share}");
+        if (scenario.Excused is { Excused: > 0, Line: { } exemptionLine }) _out.WriteLine($"        {exemptionLine}");
         // Most runs leave some invariant unexercised. A run that exercises none must not look like an ordinary pass.
         var invariants = scenario.Claims.Where(claim => claim.Judgements.Runs > 0).ToList();
         if (invariants.TrueForAll(claim => claim.Judgements.Overall == Judgement.NotExercised))
@@ -73,14 +74,15 @@ internal sealed class ConsoleReport(Terminal terminal)
     }
 
     private static IEnumerable<string> Totals(ScenarioReport scenario) =>
-        scenario.Groups.Lines().Concat(scenario.Options.StopAtBrokenClaim ? [] : MeasuredTable.Times(scenario));
+        scenario.Groups.Lines()
+            .Concat(scenario.Options.StopAtBrokenClaim ? [] : MeasuredTable.FormatLongestTimes(scenario));
 
-    private void WriteStory(ScenarioReport scenario)
+    private void WriteKeyEvents(ScenarioReport scenario)
     {
         _out.WriteLine($"What happened with seed {scenario.ShownSeed}");
         var width = scenario.Story.Max(line => line.Node.Length);
         foreach (var line in scenario.Story)
-            _out.WriteLine($"  {Words.Moment(line.At),11}  {line.Node.PadRight(width)}  {line.Text}".TrimEnd());
+            _out.WriteLine($"  {HumanFormat.RunTime(line.At),11}  {line.Node.PadRight(width)}  {line.Text}".TrimEnd());
         _out.WriteLine();
     }
 
@@ -90,12 +92,13 @@ internal sealed class ConsoleReport(Terminal terminal)
     /// <param name="isPremature">Whether the claim held only before its fault took effect.</param>
     private void WriteClaim(ClaimReport claim, bool explain, bool isPremature = false)
     {
-        var mark = claim.IsUnseen ? Unseen : Mark(claim.Verdict);
-        var head = JudgementText.Head(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
-        var proviso = isPremature ? " (only before its fault took effect)" : JudgementText.Share(claim.Judgements);
-        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{proviso}".TrimEnd());
-        foreach (var line in JudgementText.Reasons(claim.Judgements)) _out.WriteLine($"          {line}");
-        foreach (var run in claim.Failures.Take(FailuresShown))
+        var mark = claim.IsUnseen ? Unseen : FormatVerdict(claim.Verdict);
+        var head = JudgementText.FormatPrefix(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
+        var qualifier =
+            isPremature ? " (only before its fault took effect)" : JudgementText.FormatJudgedSuffix(claim.Judgements);
+        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{qualifier}".TrimEnd());
+        foreach (var line in JudgementText.ListReasons(claim.Judgements)) _out.WriteLine($"          {line}");
+        foreach (var run in claim.Failures.Take(MaxFailuresShown))
         {
             _out.WriteLine($"          {run.Headline}");
             if (explain)
@@ -104,8 +107,8 @@ internal sealed class ConsoleReport(Terminal terminal)
             _out.WriteLine($"          {run.Repeat}");
         }
 
-        var more = claim.FailureCount - Math.Min(FailuresShown, claim.Failures.Count);
-        if (more > 0) _out.WriteLine($"          and in {Words.Count(more, "more run")}");
+        var more = claim.FailureCount - Math.Min(MaxFailuresShown, claim.Failures.Count);
+        if (more > 0) _out.WriteLine($"          and in {HumanFormat.Count(more, "more run")}");
     }
 
     private static bool IsPremature(ClaimReport claim, ScenarioReport scenario) => claim.Verdict == Verdict.Held
@@ -115,38 +118,39 @@ internal sealed class ConsoleReport(Terminal terminal)
     private void WriteLimit(LimitResult limit)
     {
         var name = limit.Limit.Metric;
-        var mark = limit.Actual is null ? Unseen : Mark(limit.Verdict);
+        var mark = limit.Actual is null ? Unseen : FormatVerdict(limit.Verdict);
         _out.WriteLine($"  {mark}  {"limit",-10}  {name,-20}  {limit.Explanation}".TrimEnd());
     }
 
-    private static string Measures(ScenarioReport scenario)
+    private static string FormatTimes(ScenarioReport scenario)
     {
-        if (scenario.World != ScenarioReport.Simulated) return $"{Words.Span(scenario.WallTime)} on real nodes";
+        if (scenario.World != ScenarioReport.Simulated)
+            return $"{HumanFormat.Duration(scenario.WallTime)} on real nodes";
         var speed = scenario.WallTime > TimeSpan.Zero ? scenario.VirtualTime / scenario.WallTime : 0;
-        return $"virtual {Words.Span(scenario.VirtualTime)} in wall {Words.Span(scenario.WallTime)} " +
-            $"({Words.Number((long)speed)} times real time), {Words.Count(scenario.Events, "event")}";
+        return $"virtual {HumanFormat.Duration(scenario.VirtualTime)} in wall {HumanFormat.Duration(scenario.WallTime)} " +
+            $"({HumanFormat.Number((long)speed)} times real time), {HumanFormat.Count(scenario.Events, "event")}";
     }
 
-    private static string Identity(ScenarioReport scenario) =>
+    private static string FormatSeedsAndHash(ScenarioReport scenario) =>
         (scenario.Seeds.Count == 1 ? "seed " : "seeds ") + scenario.Seeds +
         (scenario.TraceHash == "" ? "" : $", trace hash {scenario.TraceHash}");
 
     private static string SeedsInWords(SeedSet seeds) =>
-        seeds.Count == 1 ? $"seed {seeds}" : $"{Words.Number((long)seeds.Count)} seeds ({seeds})";
+        seeds.Count == 1 ? $"seed {seeds}" : $"{HumanFormat.Number((long)seeds.Count)} seeds ({seeds})";
 
-    private string Mark(Verdict verdict) => verdict switch
+    private string FormatVerdict(Verdict verdict) => verdict switch
     {
-        Verdict.Held => terminal.Good("held  "),
-        Verdict.Failed => terminal.Bad("FAILED"),
-        _ => terminal.Bad("open  "),
+        Verdict.Held => terminal.ColorSuccess("held  "),
+        Verdict.Failed => terminal.ColorFailure("FAILED"),
+        _ => terminal.ColorFailure("open  "),
     };
 
-    private string Mark(RunVerdict verdict) => verdict switch
+    private string FormatVerdict(RunVerdict verdict) => verdict switch
     {
-        RunVerdict.Passed => terminal.Good("passed"),
-        RunVerdict.Undecided => terminal.Bad("open  "),
-        RunVerdict.Failed => terminal.Bad("FAILED"),
-        RunVerdict.Nondeterministic => terminal.Bad("DIFFER"),
-        _ => terminal.Bad("BUG   "),
+        RunVerdict.Passed => terminal.ColorSuccess("passed"),
+        RunVerdict.Undecided => terminal.ColorFailure("open  "),
+        RunVerdict.Failed => terminal.ColorFailure("FAILED"),
+        RunVerdict.Nondeterministic => terminal.ColorFailure("DIFFER"),
+        _ => terminal.ColorFailure("BUG   "),
     };
 }

@@ -10,15 +10,16 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class CoverageTable
 {
-    private const int Columns = 120;
+    private const int MaxLineWidth = 120;
 
     public static void Write(RunReport report, TextWriter output)
     {
-        var rows = Sum(report);
-        output.WriteLine($"Coverage of {Words.Count(report.Scenarios.Count, "scenario")}");
+        var rows = SumRows(report);
+        output.WriteLine($"Coverage of {HumanFormat.Count(report.Scenarios.Count, "scenario")}");
         output.WriteLine($"  {"",-7}  {"",-56}  {"times",15}  {"scenarios",9}");
         foreach (var row in rows.Where(row => row.Count > 0))
-            output.WriteLine($"  {row.Group,-7}  {row.Name,-56}  {Words.Number(row.Count),15}  {row.Scenarios,9}");
+            output.WriteLine(
+                $"  {row.Group,-7}  {row.Name,-56}  {HumanFormat.Number(row.Count),15}  {row.Scenarios,9}");
         foreach (var row in rows.Where(row => row.Count == 0))
             output.WriteLine($"  {row.Group,-7}  {row.Name,-56}  {"never",15}");
         var reached = rows.Count(row => row.Count > 0);
@@ -29,9 +30,9 @@ internal static class CoverageTable
     }
 
     /// <summary>Appends the coverage to a Markdown page, as a collapsed table.</summary>
-    public static void Append(RunReport report, StringBuilder page)
+    public static void AppendMarkdown(RunReport report, StringBuilder page)
     {
-        var rows = Sum(report);
+        var rows = SumRows(report);
         if (rows.Count == 0) return;
         var never = rows.Count(row => row.Count == 0);
         page.AppendLine().AppendLine($"<details><summary>Coverage: {never} of {rows.Count} never reached</summary>")
@@ -80,11 +81,11 @@ internal static class CoverageTable
         output.WriteLine($"  {"".PadRight(width)}  {"runs",9}  never met");
         foreach (var (name, runs) in features.OrderByDescending(each => each.Runs))
         {
-            var line = $"  {name.PadRight(width)}  {(runs == 0 ? "never" : Words.Number(runs)),9} ";
+            var line = $"  {name.PadRight(width)}  {(runs == 0 ? "never" : HumanFormat.Number(runs)),9} ";
             var indent = new string(' ', line.Length);
             foreach (var other in missed[name])
             {
-                if (line.Length + other.Length + 2 > Columns)
+                if (line.Length + other.Length + 2 > MaxLineWidth)
                 {
                     output.WriteLine(line);
                     line = indent;
@@ -98,11 +99,11 @@ internal static class CoverageTable
 
         output.WriteLine(
             $"{features.Count(each => each.Runs > 0)} of {features.Length} features generated, "
-            + $"{Words.Count(pairs.Length, "pair")} of them never met");
+            + $"{HumanFormat.Count(pairs.Length, "pair")} of them never met");
     }
 
     /// <summary>Adds up the coverage of all scenarios. Their rows are matched by position.</summary>
-    private static List<Row> Sum(RunReport report)
+    private static List<Row> SumRows(RunReport report)
     {
         var rows = new List<Row>();
         foreach (var coverage in report.Scenarios.Select(scenario => scenario.Coverage).OfType<Coverage>())

@@ -13,7 +13,7 @@ internal static class EventLines
     /// </summary>
     public static void WriteSimulated(ScenarioResults results, Stream stream)
     {
-        var writer = new Lines(results, stream);
+        var writer = new SimulatedRunWriter(results, stream);
         writer.Begin();
         foreach (var recorded in results.Recording.Events) writer.Add(recorded);
         writer.Finish();
@@ -38,14 +38,14 @@ internal static class EventLines
             });
     }
 
-    private static void Write(Stream stream, long time, string kind, Action<Utf8JsonWriter> more)
+    private static void Write(Stream stream, long time, string kind, Action<Utf8JsonWriter> writeProperties)
     {
-        using (var json = new Utf8JsonWriter(stream, JsonText.OneLine))
+        using (var json = new Utf8JsonWriter(stream, JsonText.SingleLineOptions))
         {
             json.WriteStartObject();
             json.WriteNumber("ns", time * TimeSpan.NanosecondsPerTick);
             json.WriteString("kind", kind);
-            more(json);
+            writeProperties(json);
             json.WriteEndObject();
         }
 
@@ -53,28 +53,28 @@ internal static class EventLines
     }
 
     /// <summary>Merges the events, lost packets and key events of a simulated run, ordered by number.</summary>
-    private sealed class Lines(ScenarioResults results, Stream stream)
+    private sealed class SimulatedRunWriter(ScenarioResults results, Stream stream)
     {
         private readonly Recording _recording = results.Recording;
-        private readonly IReadOnlyList<KeyEvent> _story = results.Shown.Story;
+        private readonly IReadOnlyList<KeyEvent> _keyEvents = results.ShownRun.Story;
         private readonly HashSet<long> _causes = CausesIn(results.Recording);
         private int _nextKeyEvent;
-        private int _lost;
-        private long _beats;
-        private long _second;
+        private int _nextLostPacket;
+        private long _heartbeatCount;
+        private long _currentSecond;
 
         public void Begin() => Write(time: 0, "run", json =>
         {
             json.WriteString("scenario", results.Scenario.Name);
-            json.WriteNumber("seed", results.Shown.Seed);
-            json.WriteString("traceHash", SimulatedRun.Hash(results.Shown.TraceHash));
+            json.WriteNumber("seed", results.ShownRun.Seed);
+            json.WriteString("traceHash", SimulatedRun.FormatHash(results.ShownRun.TraceHash));
         });
 
         public void Add(RecordedEvent recorded)
         {
-            AddKeyEvents(recorded.Number - 1);
-            CountBeats(recorded.Time);
-            if (!IsWritten(recorded.Number)) _beats++;
+            WriteKeyEvents(recorded.Number - 1);
+            FlushHeartbeats(recorded.Time);
+            if (!IsWritten(recorded.Number)) _heartbeatCount++;
             else
                 Write(recorded.Time, EventWords.KindOf(recorded), json =>
                 {
@@ -84,26 +84,27 @@ internal static class EventLines
                     if (recorded.From is { } from) json.WriteString("from", NameOf(from));
                     if (recorded.Content is not null) json.WriteString("what", EventWords.NameOf(recorded.Content));
                 });
-            AddLost(recorded.Number);
-            AddKeyEvents(recorded.Number);
+            WriteLostPackets(recorded.Number);
+            WriteKeyEvents(recorded.Number);
         }
 
         public void Finish()
         {
-            AddLost(long.MaxValue);
-            AddKeyEvents(long.MaxValue);
-            if (_beats > 0) WriteBeats(results.Shown.VirtualTime.Ticks);
+            WriteLostPackets(long.MaxValue);
+            WriteKeyEvents(long.MaxValue);
+            if (_heartbeatCount > 0) WriteHeartbeatCount(results.ShownRun.VirtualTime.Ticks);
         }
 
     /// <summary>Returns whether an event gets a line: it is no heartbeat, or it has caused something else.</summary>
         private bool IsWritten(long number) =>
             _causes.Contains(number) || !EventWords.IsBeat(_recording.Events[(int)number - 1].Content);
 
-        private void AddLost(long until)
+        private void WriteLostPackets(long lastEventNumber)
         {
-            for (; _lost < _recording.Lost.Count && _recording.Lost[_lost].Number <= until; _lost++)
+            for (; _nextLostPacket < _recording.Lost.Count
+                && _recording.Lost[_nextLostPacket].Number <= lastEventNumber; _nextLostPacket++)
             {
-                var packet = _recording.Lost[_lost];
+                var packet = _recording.Lost[_nextLostPacket];
                 if (EventWords.IsBeat(packet.Message)) continue;
                 Write(packet.Time, "lost", json =>
                 {
@@ -116,11 +117,12 @@ internal static class EventLines
             }
         }
 
-        private void AddKeyEvents(long until)
+        private void WriteKeyEvents(long lastEventNumber)
         {
-            for (; _nextKeyEvent < _story.Count && _story[_nextKeyEvent].Number <= until; _nextKeyEvent++)
+            for (; _nextKeyEvent < _keyEvents.Count
+                && _keyEvents[_nextKeyEvent].Number <= lastEventNumber; _nextKeyEvent++)
             {
-                var change = _story[_nextKeyEvent];
+                var change = _keyEvents[_nextKeyEvent];
                 Write(change.Time, change.What.Kind, json =>
                 {
                     json.WriteNumber("event", change.Number);
@@ -131,22 +133,22 @@ internal static class EventLines
         }
 
     /// <summary>Writes the number of heartbeats of the last second, once a new second has begun.</summary>
-        private void CountBeats(long now)
+        private void FlushHeartbeats(long now)
         {
             var second = now / TimeSpan.TicksPerSecond;
-            if (second == _second) return;
-            if (_beats > 0) WriteBeats((_second + 1) * TimeSpan.TicksPerSecond);
-            _second = second;
+            if (second == _currentSecond) return;
+            if (_heartbeatCount > 0) WriteHeartbeatCount((_currentSecond + 1) * TimeSpan.TicksPerSecond);
+            _currentSecond = second;
         }
 
-        private void WriteBeats(long time)
+        private void WriteHeartbeatCount(long time)
         {
-            Write(time, "heartbeats", json => json.WriteNumber("count", _beats));
-            _beats = 0;
+            Write(time, "heartbeats", json => json.WriteNumber("count", _heartbeatCount));
+            _heartbeatCount = 0;
         }
 
-        private void Write(long time, string kind, Action<Utf8JsonWriter> more) =>
-            EventLines.Write(stream, time, kind, more);
+        private void Write(long time, string kind, Action<Utf8JsonWriter> writeProperties) =>
+            EventLines.Write(stream, time, kind, writeProperties);
 
         private string NameOf(Kernel.NodeId node) => results.Scenario.Cluster.NameOf(node);
 

@@ -20,7 +20,7 @@ internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
     /// its exemptions are listed anyway.
     /// </summary>
     public string? Line => Runs > 1
-        ? $"{Words.Number(Excused)} of {Words.Count(Runs, "run")} needed an exemption ({Percent} %)"
+        ? $"{HumanFormat.Number(Excused)} of {HumanFormat.Count(Runs, "run")} needed an exemption ({Percent} %)"
         : null;
 
     private long Percent => (Excused * 100 + Runs - 1) / Runs;

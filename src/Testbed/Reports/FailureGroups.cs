@@ -10,8 +10,8 @@ namespace Ocf.Cli;
 internal sealed class FailureGroups
 {
     private const string Key = "failureKinds";
-    private const int SeedsKept = 1000;
-    private const int SeedsShown = 100;
+    private const int MaxSeedsKept = 1000;
+    private const int MaxSeedsShown = 100;
 
     private readonly Dictionary<(string Id, string Symptom), Group> _groups = [];
 
@@ -19,13 +19,13 @@ internal sealed class FailureGroups
         .ThenBy(group => group.Seeds.Min).ThenBy(group => group.Symptom, StringComparer.Ordinal);
 
     /// <summary>Returns the progress line to print for a run during the sweep, or null if the run passed.</summary>
-    public static string? Headline(RunResult run) => In(run).FirstOrDefault() is { } first
+    public static string? Headline(RunResult run) => GroupsOf(run).FirstOrDefault() is { } first
         ? $"seed {run.Seed}: {first.Id}: {first.Example}"
         : null;
 
     public void Add(RunResult run)
     {
-        foreach (var group in In(run)) Add(group);
+        foreach (var group in GroupsOf(run)) Add(group);
     }
 
     public void Add(FailureGroups other)
@@ -57,9 +57,9 @@ internal sealed class FailureGroups
         yield return "Failures by kind";
         foreach (var (id, _, example, runs, seeds) in Ordered)
         {
-            yield return $"  {id} in {Words.Count(runs, "run")}, first: {example}";
-            var more = seeds.Count > SeedsShown ? " and more" : "";
-            yield return $"    --seeds {string.Join(',', seeds.Take(SeedsShown))}{more}";
+            yield return $"  {id} in {HumanFormat.Count(runs, "run")}, first: {example}";
+            var more = seeds.Count > MaxSeedsShown ? " and more" : "";
+            yield return $"    --seeds {string.Join(',', seeds.Take(MaxSeedsShown))}{more}";
         }
     }
 
@@ -87,7 +87,7 @@ internal sealed class FailureGroups
     /// Returns a group for each failure of the run, or for each open claim of an undecided run. The open claims of a
     /// failed run are ignored, because they only result from its early end.
     /// </summary>
-    private static IEnumerable<Group> In(RunResult run)
+    private static IEnumerable<Group> GroupsOf(RunResult run)
     {
         const string Open = "not decided";
         return run.Verdict == Scenarios.Verdict.Undecided
@@ -96,14 +96,14 @@ internal sealed class FailureGroups
                 .Select(each => new Group(each.Id, each.Symptom, each.Explanation, Runs: 1, [run.Seed]));
     }
 
-    private void Add(Group more)
+    private void Add(Group added)
     {
-        var key = (more.Id, more.Symptom);
-        if (!_groups.TryGetValue(key, out var known)) known = more with { Runs = 0, Seeds = [] };
-        var example = more.Seeds.Min < known.Seeds.Min ? more.Example : known.Example;
-        known.Seeds.UnionWith(more.Seeds);
-        while (known.Seeds.Count > SeedsKept) known.Seeds.Remove(known.Seeds.Max);
-        _groups[key] = known with { Example = example, Runs = known.Runs + more.Runs };
+        var key = (added.Id, added.Symptom);
+        if (!_groups.TryGetValue(key, out var known)) known = added with { Runs = 0, Seeds = [] };
+        var example = added.Seeds.Min < known.Seeds.Min ? added.Example : known.Example;
+        known.Seeds.UnionWith(added.Seeds);
+        while (known.Seeds.Count > MaxSeedsKept) known.Seeds.Remove(known.Seeds.Max);
+        _groups[key] = known with { Example = example, Runs = known.Runs + added.Runs };
     }
 
     /// <param name="Example">The failure with the lowest seed.</param>

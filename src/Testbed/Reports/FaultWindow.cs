@@ -16,7 +16,7 @@ internal readonly record struct FaultWindow(TimeSpan From, TimeSpan Until)
         foreach (var action in results.Recording.Deeds)
         {
             if (!FaultSpan.IsFault(action.Verb)) continue;
-            var until = FaultSpan.EndOf(action, results.Shown) ?? results.Shown.VirtualTime.Ticks;
+            var until = FaultSpan.EndOf(action, results.ShownRun) ?? results.ShownRun.VirtualTime.Ticks;
             if (until > action.From) yield return new FaultWindow(new TimeSpan(action.From), new TimeSpan(until));
         }
     }

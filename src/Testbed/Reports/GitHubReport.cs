@@ -6,33 +6,33 @@ namespace Ocf.Cli;
 /// Reports results to GitHub Actions when running there: an annotation at the line of each failed claim, and the step
 /// summary.
 /// </summary>
-/// <param name="variable">Reads the environment: <c>GITHUB_ACTIONS</c>, <c>GITHUB_STEP_SUMMARY</c>.</param>
-internal sealed class GitHubReport(Func<string, string?> variable)
+/// <param name="getVariable">Reads the environment: <c>GITHUB_ACTIONS</c>, <c>GITHUB_STEP_SUMMARY</c>.</param>
+internal sealed class GitHubReport(Func<string, string?> getVariable)
 {
     /// <summary>The most annotations that GitHub shows for one step.</summary>
     private const int MaxAnnotations = 10;
 
-    public static GitHubReport OfProcess { get; } = new(Environment.GetEnvironmentVariable);
+    public static GitHubReport ForCurrentProcess { get; } = new(Environment.GetEnvironmentVariable);
 
-    /// <param name="lines">
+    /// <param name="output">
     /// The stream for annotations. GitHub reads both standard output and standard error, so pass the one that carries
     /// no document.
     /// </param>
-    public void Write(RunReport report, TextWriter lines)
+    public void Write(RunReport report, TextWriter output)
     {
-        if (variable("GITHUB_ACTIONS") == "true")
+        if (getVariable("GITHUB_ACTIONS") == "true")
             foreach (var annotation in Annotations(report).Take(MaxAnnotations))
-                lines.WriteLine(annotation);
-        if (variable("GITHUB_STEP_SUMMARY") is { Length: > 0 } path) Append(path, MarkdownReport.Render(report));
+                output.WriteLine(annotation);
+        if (getVariable("GITHUB_STEP_SUMMARY") is { Length: > 0 } path) Append(path, MarkdownReport.Render(report));
     }
 
     private static IEnumerable<string> Annotations(RunReport report) =>
         from scenario in report.Scenarios
         where scenario.Verdict is not (RunVerdict.Passed or RunVerdict.Undecided)
-        from finding in SarifFinding.All(scenario)
+        from finding in SarifFinding.ListFor(scenario)
         where finding.Verdict == Verdict.Failed
-        select $"::error file={Property(scenario.FileName)},line={finding.Line},"
-            + $"title={Property(finding.Rule["OCF/".Length..])}::{Data($"{finding.Message}\n{finding.Repeat}")}";
+        select $"::error file={EscapeProperty(scenario.FileName)},line={finding.Line},"
+            + $"title={EscapeProperty(finding.Rule["OCF/".Length..])}::{EscapeData($"{finding.Message}\n{finding.Repeat}")}";
 
     private static void Append(string path, string summary)
     {
@@ -40,16 +40,17 @@ internal sealed class GitHubReport(Func<string, string?> variable)
         {
             File.AppendAllText(path, summary);
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write the summary to '{path}': {fault.Message}");
+            throw new CommandFailure(
+                ExitCode.CannotCreate, $"cannot write the summary to '{path}': {exception.Message}");
         }
     }
 
     /// <summary>
     /// Percent-encodes the characters that would end a workflow command, which must be a single line.
     /// </summary>
-    private static string Data(string text) => text.Replace("%", "%25").Replace("\r", "%0D").Replace("\n", "%0A");
+    private static string EscapeData(string text) => text.Replace("%", "%25").Replace("\r", "%0D").Replace("\n", "%0A");
 
-    private static string Property(string text) => Data(text).Replace(":", "%3A").Replace(",", "%2C");
+    private static string EscapeProperty(string text) => EscapeData(text).Replace(":", "%3A").Replace(",", "%2C");
 }

@@ -22,7 +22,7 @@ internal enum JUnitResult
 internal sealed record JUnitCase(
     string Name, JUnitResult Result, string Type = "", string Message = "", string Details = "")
 {
-    public bool IsRed => Result is JUnitResult.Failure or JUnitResult.Error;
+    public bool IsFailing => Result is JUnitResult.Failure or JUnitResult.Error;
 }
 
 /// <summary>A test suite of a JUnit report.</summary>
@@ -37,19 +37,22 @@ internal sealed record JUnitSuite(string Name, string File, TimeSpan Time, IRead
     /// Makes the suite fail exactly if its command fails, because a build server judges by the file and not by the exit
     /// code. A scenario that is meant to fail passes with failed claims, and fails without any.
     /// </summary>
-    /// <param name="why">The message for a suite that fails although none of its cases does.</param>
-    public JUnitSuite AgreeingWith(bool passes, string why)
+    /// <param name="failureMessage">The message for a suite that fails although none of its cases does.</param>
+    public JUnitSuite WithOverallResult(bool passes, string failureMessage)
     {
-        if (passes) return this with { Cases = [.. Cases.Select(Excused)] };
-        if (Cases.Any(each => each.IsRed)) return this;
-        return this with { Cases = [.. Cases, new JUnitCase("outcome", JUnitResult.Failure, "outcome", why)] };
+        if (passes) return this with { Cases = [.. Cases.Select(SkipIfFailing)] };
+        if (Cases.Any(each => each.IsFailing)) return this;
+        return this with { Cases =
+            [.. Cases, new JUnitCase("outcome", JUnitResult.Failure, "outcome", failureMessage)] };
     }
 
-    private static JUnitCase Excused(JUnitCase one) => one.Result switch
+    private static JUnitCase SkipIfFailing(JUnitCase testCase) => testCase.Result switch
     {
-        JUnitResult.Failure => one with { Result = JUnitResult.Skipped, Message = $"may fail: {one.Message}" },
-        JUnitResult.Error => one with { Result = JUnitResult.Skipped, Message = $"not judged: {one.Message}" },
-        _ => one,
+        JUnitResult.Failure =>
+            testCase with { Result = JUnitResult.Skipped, Message = $"may fail: {testCase.Message}" },
+        JUnitResult.Error =>
+            testCase with { Result = JUnitResult.Skipped, Message = $"not judged: {testCase.Message}" },
+        _ => testCase,
     };
 }
 
@@ -85,28 +88,28 @@ internal static class JUnitDocument
         {
             xml.WriteStartElement("property");
             xml.WriteAttributeString("name", name);
-            xml.WriteAttributeString("value", Legal(value));
+            xml.WriteAttributeString("value", Sanitize(value));
             xml.WriteEndElement();
         }
 
         xml.WriteEndElement();
-        foreach (var one in suite.Cases) WriteCase(xml, suite, one);
+        foreach (var testCase in suite.Cases) WriteCase(xml, suite, testCase);
         xml.WriteEndElement();
     }
 
-    private static void WriteCase(XmlWriter xml, JUnitSuite suite, JUnitCase one)
+    private static void WriteCase(XmlWriter xml, JUnitSuite suite, JUnitCase testCase)
     {
         xml.WriteStartElement("testcase");
         xml.WriteAttributeString("classname", suite.Name);
-        xml.WriteAttributeString("name", Legal(one.Name));
-        if (suite.File != "") xml.WriteAttributeString("file", Legal(suite.File));
+        xml.WriteAttributeString("name", Sanitize(testCase.Name));
+        if (suite.File != "") xml.WriteAttributeString("file", Sanitize(suite.File));
         xml.WriteAttributeString("time", "0");
-        if (one.Result != JUnitResult.Passed)
+        if (testCase.Result != JUnitResult.Passed)
         {
-            xml.WriteStartElement(one.Result.ToString().ToLowerInvariant());
-            if (one.IsRed) xml.WriteAttributeString("type", one.Type);
-            xml.WriteAttributeString("message", Legal(one.Message));
-            if (one.IsRed) xml.WriteString(Legal(one.Details));
+            xml.WriteStartElement(testCase.Result.ToString().ToLowerInvariant());
+            if (testCase.IsFailing) xml.WriteAttributeString("type", testCase.Type);
+            xml.WriteAttributeString("message", Sanitize(testCase.Message));
+            if (testCase.IsFailing) xml.WriteString(Sanitize(testCase.Details));
             xml.WriteEndElement();
         }
 
@@ -117,11 +120,11 @@ internal static class JUnitDocument
     /// Replaces the characters that XML cannot hold with spaces. A path or an agent's output may have such control
     /// characters.
     /// </summary>
-    private static string Legal(string text) =>
+    private static string Sanitize(string text) =>
         string.Concat(text.Select(each => XmlConvert.IsXmlChar(each) || char.IsSurrogate(each) ? each : ' '));
 
     private static string Count(JUnitSuite suite, JUnitResult result) =>
-        Number(suite.Cases.Count(one => one.Result == result));
+        Number(suite.Cases.Count(testCase => testCase.Result == result));
 
     private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
 }

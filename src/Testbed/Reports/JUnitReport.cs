@@ -9,26 +9,26 @@ namespace Ocf.Cli;
 internal static class JUnitReport
 {
     public static void Write(RunReport report, Stream stream) => JUnitDocument.Write(
-        report.Scenarios.Select(scenario => Suite(scenario, report.StartedAt)), report.WallTime, stream);
+        report.Scenarios.Select(scenario => ToTestSuite(scenario, report.StartedAt)), report.WallTime, stream);
 
     /// <summary>Returns the reason for skipping an invariant that no run has judged.</summary>
-    public static string WhyVacuous(JudgementCounts judgements) =>
+    public static string SkipReason(JudgementCounts judgements) =>
         string.Join(", ", judgements.Exemptions.Keys.Concat(judgements.UnjudgedParts)) is { Length: > 0 } reasons
             ? $"not judged: {reasons}"
             : "not exercised";
 
-    public static JUnitCase Case(ReportedRemark remark, bool fails) => new(
+    public static JUnitCase ToTestCase(ReportedRemark remark, bool fails) => new(
         $"{remark.KindName} {remark.Remark.Subject}", fails ? JUnitResult.Failure : JUnitResult.Skipped, "remark",
         remark.Text);
 
-    private static JUnitSuite Suite(ScenarioReport scenario, DateTimeOffset startedAt)
+    private static JUnitSuite ToTestSuite(ScenarioReport scenario, DateTimeOffset startedAt)
     {
         var suite = new JUnitSuite(scenario.Name, scenario.FileName, scenario.WallTime, [.. Cases(scenario)])
         {
             StartedAt = startedAt,
             Properties = [.. Properties(scenario)],
         };
-        return suite.AgreeingWith(scenario.Verdict == RunVerdict.Passed, scenario.Note);
+        return suite.WithOverallResult(scenario.Verdict == RunVerdict.Passed, scenario.Note);
     }
 
     private static IEnumerable<(string, string)> Properties(ScenarioReport scenario)
@@ -45,11 +45,11 @@ internal static class JUnitReport
 
     private static IEnumerable<JUnitCase> Cases(ScenarioReport scenario)
     {
-        foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen)) yield return Case(claim);
+        foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen)) yield return ToTestCase(claim);
         foreach (var limit in scenario.Limits.Where(limit => limit.Actual is not null))
             yield return new JUnitCase(
                 $"limit {limit.Limit.Metric}", ResultOf(limit.Verdict), "limit", limit.Explanation, scenario.Repeat);
-        foreach (var remark in scenario.Remarks) yield return Case(remark, scenario.RemarksFail);
+        foreach (var remark in scenario.Remarks) yield return ToTestCase(remark, scenario.RemarksFail);
         if (scenario.World != ScenarioReport.Simulated) yield break;
         yield return new JUnitCase(
             "same seed, same trace",
@@ -59,9 +59,9 @@ internal static class JUnitReport
             scenario.Repeat);
     }
 
-    private static JUnitCase Case(ClaimReport claim)
+    private static JUnitCase ToTestCase(ClaimReport claim)
     {
-        if (claim.IsVacuous) return new JUnitCase(claim.Id, JUnitResult.Skipped, Message: WhyVacuous(claim.Judgements));
+        if (claim.IsVacuous) return new JUnitCase(claim.Id, JUnitResult.Skipped, Message: SkipReason(claim.Judgements));
         var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
         var runs = string.Join("\n", claim.Failures.Select(Describe));
         return new JUnitCase(claim.Id, ResultOf(claim.Verdict), type, claim.Text, runs);

@@ -14,9 +14,9 @@ internal static class JsonReport
         json.WriteString("format", Format);
         json.WriteString("version", VersionAction.Version);
         json.WriteString("startedAt", report.StartedAt.UtcDateTime);
-        json.WriteNumber("wallSeconds", JsonText.Seconds(report.WallTime));
-        json.WriteNumber("passed", report.Passed);
-        json.WriteNumber("failed", report.Scenarios.Count - report.Passed);
+        json.WriteNumber("wallSeconds", JsonText.ToSeconds(report.WallTime));
+        json.WriteNumber("passed", report.PassedCount);
+        json.WriteNumber("failed", report.Scenarios.Count - report.PassedCount);
         json.WriteStartArray("scenarios");
         foreach (var scenario in report.Scenarios) WriteScenario(json, scenario);
         json.WriteEndArray();
@@ -29,12 +29,12 @@ internal static class JsonReport
         json.WriteString("name", scenario.Name);
         json.WriteString("file", scenario.FileName);
         json.WriteString("world", scenario.World);
-        json.WriteString("result", Lower(scenario.Verdict));
+        json.WriteString("result", ToLowerName(scenario.Verdict));
         json.WriteString("seeds", scenario.Seeds.ToString());
         json.WriteNumber("seedCount", scenario.Seeds.Count);
         json.WriteString("traceHash", scenario.TraceHash);
-        json.WriteNumber("virtualSeconds", JsonText.Seconds(scenario.VirtualTime));
-        json.WriteNumber("wallSeconds", JsonText.Seconds(scenario.WallTime));
+        json.WriteNumber("virtualSeconds", JsonText.ToSeconds(scenario.VirtualTime));
+        json.WriteNumber("wallSeconds", JsonText.ToSeconds(scenario.WallTime));
         json.WriteNumber("events", scenario.Events);
         if (scenario.Excused.Runs > 0) scenario.Excused.Write(json);
         if (scenario.Note != "") json.WriteString("note", scenario.Note);
@@ -47,7 +47,7 @@ internal static class JsonReport
         {
             json.WriteStartObject();
             json.WriteString("metric", limit.Limit.Metric);
-            json.WriteString("verdict", Lower(limit.Verdict));
+            json.WriteString("verdict", ToLowerName(limit.Verdict));
             if (limit.Actual is { } actual) json.WriteNumber("actual", actual);
             json.WriteString("explanation", limit.Explanation);
             json.WriteEndObject();
@@ -67,7 +67,7 @@ internal static class JsonReport
         json.WriteString("kind", claim.Kind);
         json.WriteString("that", claim.Text);
         if (claim.Line > 0) json.WriteNumber("line", claim.Line);
-        json.WriteString("verdict", Lower(claim.Verdict));
+        json.WriteString("verdict", ToLowerName(claim.Verdict));
         claim.Judgements.Write(json);
         json.WriteNumber("failureCount", claim.FailureCount);
         json.WriteStartArray("failures");
@@ -75,11 +75,11 @@ internal static class JsonReport
         {
             json.WriteStartObject();
             json.WriteNumber("seed", run.Seed);
-            json.WriteNumber("atSeconds", JsonText.Seconds(run.At));
-            if (run.Kind is { } kind) json.WriteString("failure", Lower(kind));
+            json.WriteNumber("atSeconds", JsonText.ToSeconds(run.At));
+            if (run.Kind is { } kind) json.WriteString("failure", ToLowerName(kind));
             json.WriteString("explanation", run.Explanation);
             json.WriteString("repeat", run.Repeat);
-            if (run.Why is { } why) WriteWhy(json, why);
+            if (run.Why is { } why) WriteExplanation(json, why);
             StandstillJson.Write(json, run.Status);
             json.WriteEndObject();
         }
@@ -88,17 +88,17 @@ internal static class JsonReport
         json.WriteEndObject();
     }
 
-    private static void WriteWhy(Utf8JsonWriter json, Why why)
+    private static void WriteExplanation(Utf8JsonWriter json, Why why)
     {
         json.WriteStartObject("why");
         json.WriteStartArray("nodes");
         foreach (var node in why.Nodes) json.WriteStringValue(node);
         json.WriteEndArray();
         json.WriteStartArray("because");
-        foreach (var line in why.Because)
+        foreach (var line in why.CausalChain)
         {
             json.WriteStartObject();
-            json.WriteNumber("atSeconds", JsonText.Seconds(line.At));
+            json.WriteNumber("atSeconds", JsonText.ToSeconds(line.At));
             if (line.Node != "") json.WriteString("node", line.Node);
             json.WriteString("text", line.Text);
             json.WriteEndObject();
@@ -109,7 +109,7 @@ internal static class JsonReport
         foreach (var fault in why.Faults)
         {
             json.WriteStartObject();
-            json.WriteNumber("sinceSeconds", JsonText.Seconds(fault.Since));
+            json.WriteNumber("sinceSeconds", JsonText.ToSeconds(fault.Since));
             json.WriteNumber("line", fault.Line);
             json.WriteString("text", fault.Text);
             json.WriteBoolean("isCause", fault.IsCause);
@@ -120,6 +120,6 @@ internal static class JsonReport
         json.WriteEndObject();
     }
 
-    private static string Lower<T>(T value)
+    private static string ToLowerName<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 }

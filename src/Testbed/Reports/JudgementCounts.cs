@@ -7,15 +7,15 @@ namespace Ocf.Cli;
 internal sealed class JudgementCounts
 {
     // The JSON property names and JSON values of the verdicts. Both arrays are indexed by the Judgement enum.
-    private static readonly string[] Keys = ["held", "failed", "notExercised", "notJudged"];
-    private static readonly string[] Names = ["held", "failed", "not-exercised", "not-judged"];
+    private static readonly string[] CountKeys = ["held", "failed", "notExercised", "notJudged"];
+    private static readonly string[] VerdictNames = ["held", "failed", "not-exercised", "not-judged"];
 
-    private readonly long[] _runs = new long[Keys.Length];
+    private readonly long[] _runsByVerdict = new long[CountKeys.Length];
     private readonly SortedDictionary<string, (long Runs, ulong FirstSeed)> _exemptions = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _unjudgedParts = new(StringComparer.Ordinal);
 
     /// <summary>The number of runs counted. Zero for a claim that is not an invariant.</summary>
-    public long Runs => _runs.Sum();
+    public long Runs => _runsByVerdict.Sum();
 
     /// <summary>The number of runs in which the invariant either held or failed.</summary>
     public long Judged => this[Judgement.Held] + this[Judgement.Failed];
@@ -38,13 +38,13 @@ internal sealed class JudgementCounts
         }
     }
 
-    public long this[Judgement judgement] => _runs[(int)judgement];
+    public long this[Judgement judgement] => _runsByVerdict[(int)judgement];
 
     /// <summary>Counts one run. The result is null for a claim that is not an invariant.</summary>
     public void Add(ulong seed, PromiseResult? result)
     {
         if (result is null) return;
-        _runs[(int)result.Judgement]++;
+        _runsByVerdict[(int)result.Judgement]++;
         if (result.Judgement != Judgement.NotJudged) return;
         foreach (var name in result.Exemptions) Add(name, runs: 1, seed);
         _unjudgedParts.UnionWith(result.UnjudgedParts);
@@ -52,7 +52,7 @@ internal sealed class JudgementCounts
 
     public void Add(JudgementCounts other)
     {
-        for (var i = 0; i < _runs.Length; i++) _runs[i] += other._runs[i];
+        for (var i = 0; i < _runsByVerdict.Length; i++) _runsByVerdict[i] += other._runsByVerdict[i];
         foreach (var (name, (runs, seed)) in other._exemptions) Add(name, runs, seed);
         _unjudgedParts.UnionWith(other._unjudgedParts);
     }
@@ -63,7 +63,7 @@ internal sealed class JudgementCounts
     public void Add(JsonElement claim)
     {
         if (!claim.TryGetProperty("runs", out var runs)) return;
-        for (var i = 0; i < _runs.Length; i++) _runs[i] += runs.GetProperty(Keys[i]).GetInt64();
+        for (var i = 0; i < _runsByVerdict.Length; i++) _runsByVerdict[i] += runs.GetProperty(CountKeys[i]).GetInt64();
         foreach (var each in claim.GetProperty("exemptions").EnumerateArray())
             Add(each.GetProperty("name").ToString(), each.GetProperty("runs").GetInt64(),
                 each.GetProperty("firstSeed").GetUInt64());
@@ -74,9 +74,9 @@ internal sealed class JudgementCounts
     public void Write(Utf8JsonWriter json)
     {
         if (Overall is not { } overall) return;
-        json.WriteString("judgement", Names[(int)overall]);
+        json.WriteString("judgement", VerdictNames[(int)overall]);
         json.WriteStartObject("runs");
-        for (var i = 0; i < _runs.Length; i++) json.WriteNumber(Keys[i], _runs[i]);
+        for (var i = 0; i < _runsByVerdict.Length; i++) json.WriteNumber(CountKeys[i], _runsByVerdict[i]);
         json.WriteEndObject();
         json.WriteStartArray("exemptions");
         foreach (var (name, (runs, seed)) in _exemptions)
@@ -97,7 +97,7 @@ internal sealed class JudgementCounts
 
     private void Add(string name, long runs, ulong seed)
     {
-        var known = _exemptions.GetValueOrDefault(name, (0, seed));
-        _exemptions[name] = (known.Runs + runs, Math.Min(known.FirstSeed, seed));
+        var previous = _exemptions.GetValueOrDefault(name, (0, seed));
+        _exemptions[name] = (previous.Runs + runs, Math.Min(previous.FirstSeed, seed));
     }
 }

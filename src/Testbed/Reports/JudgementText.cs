@@ -8,39 +8,40 @@ internal static class JudgementText
     /// <summary>
     /// Formats the two columns before a claim's id: its mark and its kind, or "not judged" across both.
     /// </summary>
-    /// <param name="isOpen">Whether the claim is undecided, in which case its mark is always shown.</param>
-    public static string Head(string mark, string kind, JudgementCounts counts, bool isOpen) =>
-        counts.Overall == Judgement.NotJudged && !isOpen ? $"{"not judged",-18}" : $"{mark}  {kind,-10}";
+    /// <param name="isUndecided">Whether the claim is undecided, in which case its mark is always shown.</param>
+    public static string FormatPrefix(string mark, string kind, JudgementCounts counts, bool isUndecided) =>
+        counts.Overall == Judgement.NotJudged && !isUndecided ? $"{"not judged",-18}" : $"{mark}  {kind,-10}";
 
     /// <summary>Formats a suffix with the share of runs that were judged. Empty for a single run.</summary>
-    public static string Share(JudgementCounts counts) => counts.Runs > 1 ? $" (judged in {Percent(counts)})" : "";
+    public static string FormatJudgedSuffix(JudgementCounts counts) =>
+        counts.Runs > 1 ? $" (judged in {FormatPercent(counts)})" : "";
 
     /// <summary>
     /// Formats the share of runs that were judged. It is rounded down, so that 100 % means every run.
     /// </summary>
-    public static string Percent(JudgementCounts counts)
+    public static string FormatPercent(JudgementCounts counts)
     {
         var isBelowOnePercent = counts.Judged > 0 && counts.Judged * 100 < counts.Runs;
         return isBelowOnePercent ? "under 1 %" : $"{counts.Judged * 100 / counts.Runs} %";
     }
 
     /// <summary>Lists the reasons why some runs were not judged, the most frequent exemption first.</summary>
-    public static IEnumerable<string> Reasons(JudgementCounts counts) =>
-        Exemptions(counts).Concat(counts.UnjudgedParts.Select(part => $"only the simulator can judge {part}"));
+    public static IEnumerable<string> ListReasons(JudgementCounts counts) =>
+        DescribeExemptions(counts).Concat(counts.UnjudgedParts.Select(part => $"only the simulator can judge {part}"));
 
-    private static IEnumerable<string> Exemptions(JudgementCounts counts) =>
+    private static IEnumerable<string> DescribeExemptions(JudgementCounts counts) =>
         from each in counts.Exemptions
         orderby each.Value.Runs descending
         select counts.Runs == 1
             ? $"exemption {each.Key}"
-            : $"exemption {each.Key} in {Words.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
+            : $"exemption {each.Key} in {HumanFormat.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
 
     /// <summary>Writes one line for each remark, marked as a failure if remarks count as such.</summary>
     /// <param name="areFailures">True under <c>--strict</c>.</param>
     public static void WriteRemarks(IEnumerable<ReportedRemark> remarks, bool areFailures, Terminal terminal)
     {
-        var head = areFailures ? $"{terminal.Bad("FAILED")}  {"remark",-10}" : $"{"remark",-18}";
-        foreach (var remark in remarks) terminal.Output.WriteLine($"  {head}  {remark.Text}");
+        var prefix = areFailures ? $"{terminal.ColorFailure("FAILED")}  {"remark",-10}" : $"{"remark",-18}";
+        foreach (var remark in remarks) terminal.Output.WriteLine($"  {prefix}  {remark.Text}");
     }
 
     public static void WriteNotExercised(IEnumerable<string> ids, TextWriter writer)

@@ -10,21 +10,21 @@ internal sealed record MessageLine(TimeSpan At, string From, string To, string N
 /// <summary>Collects the last messages that nodes exchanged before a failure, except heartbeats.</summary>
 internal static class LastMessages
 {
-    private const int Shown = 20;
+    private const int MaxMessages = 20;
 
     /// <summary>Returns the latest messages, delivered or lost, up to the event with the given number.</summary>
-    public static IReadOnlyList<MessageLine> Before(Scenario scenario, Recording recording, long number)
+    public static IReadOnlyList<MessageLine> CollectBefore(Scenario scenario, Recording recording, long eventNumber)
     {
-        var arrived = recording.Events.Take((int)number).Reverse()
+        var delivered = recording.Events.Take((int)eventNumber).Reverse()
             .Where(each => EventWords.IsTelling(each.Content) && each.From is not null && each.Node is not null)
-            .Take(Shown)
+            .Take(MaxMessages)
             .Select(each => (each.Number, Line: Line(each.Time, each.From, each.Node, each.Content, isLost: false)));
         var lost = recording.Lost.Reverse()
-            .Where(packet => packet.Number <= number && EventWords.IsTelling(packet.Message))
-            .Take(Shown)
+            .Where(packet => packet.Number <= eventNumber && EventWords.IsTelling(packet.Message))
+            .Take(MaxMessages)
             .Select(packet =>
                 (packet.Number, Line: Line(packet.Time, packet.From, packet.To, packet.Message, isLost: true)));
-        return [.. arrived.Concat(lost).OrderBy(each => each.Number).TakeLast(Shown).Select(each => each.Line)];
+        return [.. delivered.Concat(lost).OrderBy(each => each.Number).TakeLast(MaxMessages).Select(each => each.Line)];
 
         MessageLine Line(long time, NodeId? from, NodeId? to, Event? content, bool isLost) => new(
             new TimeSpan(time), NameOf(from), NameOf(to), EventWords.NameOf(content), isLost);

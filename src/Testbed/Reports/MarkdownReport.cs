@@ -19,7 +19,8 @@ internal static class MarkdownReport
     public static string Render(RunReport report)
     {
         var page = new StringBuilder();
-        page.AppendLine($"## {report.Passed} passed, {report.Scenarios.Count - report.Passed} failed").AppendLine();
+        page.AppendLine($"## {report.PassedCount} passed, {report.Scenarios.Count - report.PassedCount} failed")
+            .AppendLine();
         page.AppendLine("| scenario | result | seeds | claims held | virtual time | wall time | trace hash |");
         page.AppendLine("|---|---|---|---|---|---|---|");
         foreach (var scenario in report.Scenarios)
@@ -28,9 +29,9 @@ internal static class MarkdownReport
             var held = scenario.Claims.Count(claim => claim is { Verdict: Verdict.Held, IsVacuous: false });
             var traceHash = scenario.TraceHash == "" ? "" : $"`{scenario.TraceHash}`";
             page.AppendLine(
-                $"| {Cell(scenario.Name)} | {scenario.Verdict.ToString().ToLowerInvariant()} " +
-                $"| {scenario.Seeds} | {held} of {judged} | {Virtual(scenario)} " +
-                $"| {Words.Span(scenario.WallTime)} | {traceHash} |");
+                $"| {EscapeCell(scenario.Name)} | {scenario.Verdict.ToString().ToLowerInvariant()} " +
+                $"| {scenario.Seeds} | {held} of {judged} | {FormatVirtualTime(scenario)} " +
+                $"| {HumanFormat.Duration(scenario.WallTime)} | {traceHash} |");
         }
 
         AppendLimits(page, report);
@@ -44,12 +45,12 @@ internal static class MarkdownReport
                 AppendFailure(page, scenario, claim);
         }
 
-        CoverageTable.Append(report, page);
-        return Shortened(page.ToString().ReplaceLineEndings("\n"));
+        CoverageTable.AppendMarkdown(report, page);
+        return Truncate(page.ToString().ReplaceLineEndings("\n"));
     }
 
-    private static string Virtual(ScenarioReport scenario) =>
-        scenario.World == ScenarioReport.Simulated ? Words.Span(scenario.VirtualTime) : "";
+    private static string FormatVirtualTime(ScenarioReport scenario) =>
+        scenario.World == ScenarioReport.Simulated ? HumanFormat.Duration(scenario.VirtualTime) : "";
 
     private static void AppendLimits(StringBuilder page, RunReport report)
     {
@@ -62,7 +63,7 @@ internal static class MarkdownReport
         page.AppendLine().AppendLine("| scenario | limit | verdict |").AppendLine("|---|---|---|");
         foreach (var (name, limit) in measured)
             page.AppendLine(
-                $"| {Cell(name)} | {Cell($"{limit.Limit.Metric} {limit.Explanation}")} " +
+                $"| {EscapeCell(name)} | {EscapeCell($"{limit.Limit.Metric} {limit.Explanation}")} " +
                 $"| {limit.Verdict.ToString().ToLowerInvariant()} |");
     }
 
@@ -74,12 +75,13 @@ internal static class MarkdownReport
         {
             var exercised = scenario.Claims.Where(claim => claim.Judgements.Overall != Judgement.NotExercised);
             foreach (var claim in exercised.Where(claim => claim.Judgements.Judged < claim.Judgements.Runs))
-                rows.Add($"| {Cell(scenario.Name)} | {claim.Id} | {JudgementText.Percent(claim.Judgements)} "
-                    + $"| {string.Join("; ", JudgementText.Reasons(claim.Judgements))} |");
+                rows.Add(
+                    $"| {EscapeCell(scenario.Name)} | {claim.Id} | {JudgementText.FormatPercent(claim.Judgements)} "
+                        + $"| {string.Join("; ", JudgementText.ListReasons(claim.Judgements))} |");
 
             var notExercised = scenario.Claims.Where(claim => claim.Judgements.Overall == Judgement.NotExercised);
             var ids = string.Join(", ", notExercised.Select(claim => claim.Id));
-            if (ids.Length > 0) rows.Add($"| {Cell(scenario.Name)} | {ids} | 0 % | not exercised |");
+            if (ids.Length > 0) rows.Add($"| {EscapeCell(scenario.Name)} | {ids} | 0 % | not exercised |");
         }
 
         if (rows.Count == 0) return;
@@ -91,13 +93,13 @@ internal static class MarkdownReport
     {
         page.AppendLine().AppendLine($"### {scenario.Name}: {claim.Id}").AppendLine();
         page.AppendLine($"`{claim.Text}` {(claim.Verdict == Verdict.Failed ? "failed" : "was not decided")} " +
-            $"in {Words.Count(claim.FailureCount, "run")}.").AppendLine();
+            $"in {HumanFormat.Count(claim.FailureCount, "run")}.").AppendLine();
         foreach (var run in claim.Failures) page.AppendLine($"- {run.Headline}: `{run.Repeat}`");
-        if (claim.Failures.FirstOrDefault() is { Why: { } why } first) AppendWhy(page, first, why);
+        if (claim.Failures.FirstOrDefault() is { Why: { } why } first) AppendCauses(page, first, why);
     }
 
     /// <summary>Appends the causes of a failure, and a Mermaid sequence diagram of the messages before it.</summary>
-    private static void AppendWhy(StringBuilder page, FailedRun run, Why why)
+    private static void AppendCauses(StringBuilder page, FailedRun run, Why why)
     {
         page.AppendLine().AppendLine($"Why, with seed {run.Seed}:").AppendLine().AppendLine("```text");
         foreach (var line in run.Details) page.AppendLine(line);
@@ -108,19 +110,19 @@ internal static class MarkdownReport
         var endpoints = why.Messages.SelectMany(message => new[] { message.From, message.To });
         string[] nodes = [.. endpoints.Distinct().Order(StringComparer.Ordinal)];
         foreach (var (index, node) in nodes.Index()) page.AppendLine($"  participant n{index} as {node}");
-        foreach (var each in why.Messages)
+        foreach (var message in why.Messages)
         {
-            var from = Array.IndexOf(nodes, each.From);
-            var to = Array.IndexOf(nodes, each.To);
-            var lost = each.IsLost ? " (lost)" : "";
-            var arrow = each.IsLost ? "-x" : "->>";
-            page.AppendLine($"  n{from}{arrow}n{to}: {Words.Moment(each.At)} {each.Name}{lost}");
+            var from = Array.IndexOf(nodes, message.From);
+            var to = Array.IndexOf(nodes, message.To);
+            var lost = message.IsLost ? " (lost)" : "";
+            var arrow = message.IsLost ? "-x" : "->>";
+            page.AppendLine($"  n{from}{arrow}n{to}: {HumanFormat.RunTime(message.At)} {message.Name}{lost}");
         }
 
         page.AppendLine("```");
     }
 
-    private static string Shortened(string page)
+    private static string Truncate(string page)
     {
         var bytes = Encoding.UTF8.GetBytes(page);
         if (bytes.Length <= MaxBytes) return page;
@@ -128,5 +130,5 @@ internal static class MarkdownReport
         return $"{Encoding.UTF8.GetString(bytes, 0, end + 1)}\nand more, which is cut short here\n";
     }
 
-    private static string Cell(string text) => text.Replace("|", "\\|");
+    private static string EscapeCell(string text) => text.Replace("|", "\\|");
 }

@@ -11,7 +11,7 @@ internal static class MeasuredTable
 {
     public static void Append(RunReport report, StringBuilder page)
     {
-        string[] rows = [.. report.Scenarios.SelectMany(Rows)];
+        string[] rows = [.. report.Scenarios.SelectMany(FormatRows)];
         if (rows.Length == 0) return;
         page.AppendLine().AppendLine("| scenario | measured | values | p50 | p99 | max |");
         page.AppendLine("|---|---|---|---|---|---|");
@@ -19,7 +19,7 @@ internal static class MeasuredTable
     }
 
     /// <summary>Formats, for a terminal, the largest value of each time metric and the seed that produced it.</summary>
-    public static IEnumerable<string> Times(ScenarioReport scenario)
+    public static IEnumerable<string> FormatLongestTimes(ScenarioReport scenario)
     {
         string[] lines =
         [
@@ -27,33 +27,33 @@ internal static class MeasuredTable
                let values = scenario.Metrics.Values.Where(each => each.Metric == metric.Name)
                where metric.Unit == MetricUnit.Microseconds && values.Any()
                let worst = values.MaxBy(each => each.Value)
-               select $"  {metric.Name,-28}  at most {Text(metric, worst.Value)}, with seed {worst.Seed}",
+               select $"  {metric.Name,-28}  at most {FormatValue(metric, worst.Value)}, with seed {worst.Seed}",
         ];
         return lines.Length == 0 ? [] : ["Measured", .. lines];
     }
 
-    private static IEnumerable<string> Rows(ScenarioReport scenario)
+    private static IEnumerable<string> FormatRows(ScenarioReport scenario)
     {
         foreach (var metric in scenario.Testbed.Metrics)
         {
-            long[] now = [.. scenario.Metrics.Of(metric.Name)];
-            if (now.Length == 0) continue;
-            long[] last = [.. scenario.LastMetrics?.Of(metric.Name) ?? []];
-            string Cell(int percentile) => Show(metric, now, last, percentile);
-            yield return $"| {scenario.Name} | {metric.Name} | {Words.Number(now.Length)} " +
+            long[] current = [.. scenario.Metrics.GetSortedValues(metric.Name)];
+            if (current.Length == 0) continue;
+            long[] previous = [.. scenario.LastMetrics?.GetSortedValues(metric.Name) ?? []];
+            string Cell(int percentile) => FormatPercentile(metric, current, previous, percentile);
+            yield return $"| {scenario.Name} | {metric.Name} | {HumanFormat.Number(current.Length)} " +
                 $"| {Cell(50)} | {Cell(99)} | {Cell(100)} |";
         }
     }
 
-    private static string Show(Metric metric, long[] now, long[] last, int percentile)
+    private static string FormatPercentile(Metric metric, long[] current, long[] previous, int percentile)
     {
-        var shown = Text(metric, LimitJudge.Percentile(now, percentile));
-        if (last.Length == 0) return shown;
-        var before = Text(metric, LimitJudge.Percentile(last, percentile));
-        return before == shown ? shown : $"{shown} (was {before})";
+        var currentText = FormatValue(metric, LimitJudge.Percentile(current, percentile));
+        if (previous.Length == 0) return currentText;
+        var previousText = FormatValue(metric, LimitJudge.Percentile(previous, percentile));
+        return previousText == currentText ? currentText : $"{currentText} (was {previousText})";
     }
 
-    private static string Text(Metric metric, long value) => metric.Unit == MetricUnit.Microseconds
-        ? Words.Span(TimeSpan.FromMicroseconds(value))
-        : Words.Number(value);
+    private static string FormatValue(Metric metric, long value) => metric.Unit == MetricUnit.Microseconds
+        ? HumanFormat.Duration(TimeSpan.FromMicroseconds(value))
+        : HumanFormat.Number(value);
 }

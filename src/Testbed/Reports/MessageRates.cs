@@ -9,20 +9,20 @@ internal sealed record MessageRates(
 {
     public long Highest => Heartbeats.Concat(Others).Concat(Lost).DefaultIfEmpty().Max();
 
-    public static MessageRates Of(Recording recording, TimeSpan virtualTime)
+    public static MessageRates FromRecording(Recording recording, TimeSpan virtualTime)
     {
         var seconds = (int)(virtualTime.Ticks / TimeSpan.TicksPerSecond) + 1;
-        var beats = new long[seconds];
+        var heartbeats = new long[seconds];
         var others = new long[seconds];
         var lost = new long[seconds];
         foreach (var recorded in recording.Events)
         {
             if (recorded.Content is not Message) continue;
-            var counts = recorded.Content is Nodes.Heartbeat ? beats : others;
+            var counts = recorded.Content is Nodes.Heartbeat ? heartbeats : others;
             counts[recorded.Time / TimeSpan.TicksPerSecond]++;
         }
 
         foreach (var packet in recording.Lost) lost[packet.Time / TimeSpan.TicksPerSecond]++;
-        return new MessageRates(beats, others, lost);
+        return new MessageRates(heartbeats, others, lost);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class MetricTable(Testbed testbed)
 
     public IReadOnlyList<MetricValue> Values => _values;
 
-    public bool IsCutShort { get; private set; }
+    public bool IsTruncated { get; private set; }
 
     public void Add(ulong seed, IReadOnlyDictionary<string, IReadOnlyList<long>> metrics)
     {
@@ -29,11 +29,11 @@ internal sealed class MetricTable(Testbed testbed)
     public void Add(MetricValue value)
     {
         if (_values.Count < MaxValues) _values.Add(value);
-        else IsCutShort = true;
+        else IsTruncated = true;
     }
 
     /// <summary>All values of one metric, smallest first.</summary>
-    public IReadOnlyList<long> Of(string metric) =>
+    public IReadOnlyList<long> GetSortedValues(string metric) =>
         [.. _values.Where(each => each.Metric == metric).Select(each => each.Value).Order()];
 }
 

@@ -12,7 +12,8 @@ internal static class MetricsCsv
 
     public static void Write(MetricTable table, Stream stream) => CsvTable.Write(
         Header,
-        table.Values.Select(each => (string[])[Cell(each.Seed), each.Metric, Cell(each.Index), Value(each, table)]),
+        table.Values
+            .Select(each => (string[])[Cell(each.Seed), each.Metric, Cell(each.Index), FormatValue(each, table)]),
         stream);
 
     /// <summary>Reads a metrics file. Skips metrics that the testbed does not know.</summary>
@@ -37,9 +38,9 @@ internal static class MetricsCsv
         return table;
     }
 
-    private static string Value(MetricValue each, MetricTable table)
+    private static string FormatValue(MetricValue measurement, MetricTable table)
     {
-        var unit = table.Metrics.FirstOrDefault(metric => metric.Name == each.Metric)?.Unit;
-        return unit == MetricUnit.Microseconds ? Cell(each.Value / 1_000_000m, "F6") : Cell(each.Value);
+        var unit = table.Metrics.FirstOrDefault(metric => metric.Name == measurement.Metric)?.Unit;
+        return unit == MetricUnit.Microseconds ? Cell(measurement.Value / 1_000_000m, "F6") : Cell(measurement.Value);
     }
 }

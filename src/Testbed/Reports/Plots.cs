@@ -11,11 +11,11 @@ internal static class Plots
     private const int Height = 420;
 
     /// <summary>The warning shown if no font is installed. Without a font, a plot silently lacks its text.</summary>
-    public const string NoFonts =
+    public const string NoFontsWarning =
         "no font is installed, so there are no pictures in the results: apt-get install fonts-dejavu-core";
 
     public static bool HasNoFailover(ScenarioResults results) =>
-        results.Report.Metrics.Of(ResourcesTestbed.FailoverSeconds.Name).Count == 0;
+        results.Report.Metrics.GetSortedValues(ResourcesTestbed.FailoverSeconds.Name).Count == 0;
 
     /// <summary>
     /// Returns whether there are no resources to plot. This includes generated clusters, because they have no resource
@@ -25,28 +25,28 @@ internal static class Plots
         results.HasVaryingClusters || results.Scenario.Cluster.Resources.Count == 0;
 
     /// <summary>Plots the cumulative distribution of failover times.</summary>
-    public static void Failover(ScenarioResults results, Stream stream)
+    public static void PlotFailover(ScenarioResults results, Stream stream)
     {
-        var values = results.Report.Metrics.Of(ResourcesTestbed.FailoverSeconds.Name);
+        var values = results.Report.Metrics.GetSortedValues(ResourcesTestbed.FailoverSeconds.Name);
         var plot = new Plot();
         double[] seconds = [.. values.Select(value => value / 1e6)];
         // The step curve starts at 0 %, so the shortest time appears twice.
-        double[] ends = [seconds[0], .. seconds];
-        double[] shares = [.. ends.Select((_, index) => 100.0 * index / values.Count)];
-        var line = plot.Add.Scatter(ends, shares, Color.FromHex("#4477AA"));
+        double[] xs = [seconds[0], .. seconds];
+        double[] percentages = [.. xs.Select((_, index) => 100.0 * index / values.Count)];
+        var line = plot.Add.Scatter(xs, percentages, Color.FromHex("#4477AA"));
         line.ConnectStyle = ConnectStyle.StepHorizontal;
         line.MarkerSize = 0;
         line.LineWidth = 2;
         foreach (var percent in new[] { 50, 99 })
         {
             var rank = (int)Math.Ceiling(percent / 100.0 * seconds.Length);
-            var at = seconds[Math.Max(0, rank - 1)];
-            var mark = plot.Add.VerticalLine(at, 1, Color.FromHex("#CC6677"), LinePattern.Dashed);
+            var percentileSeconds = seconds[Math.Max(0, rank - 1)];
+            var mark = plot.Add.VerticalLine(percentileSeconds, 1, Color.FromHex("#CC6677"), LinePattern.Dashed);
             mark.Text = $"p{percent}";
             mark.LabelOppositeAxis = true;
         }
 
-        var times = Words.Count(values.Count, "time");
+        var times = HumanFormat.Count(values.Count, "time");
         plot.Title($"{results.Report.Name}: failover, {times} in seeds {results.Report.Seeds}");
         plot.XLabel("seconds");
         plot.YLabel("% of failovers");
@@ -58,16 +58,16 @@ internal static class Plots
     /// <summary>
     /// Plots the share of the total run time during which each resource ran on some node, counted from its first start.
     /// </summary>
-    public static void Availability(ScenarioResults results, Stream stream)
+    public static void PlotAvailability(ScenarioResults results, Stream stream)
     {
         var resources = results.Scenario.Cluster.Resources;
-        var total = Math.Max(1, results.Report.VirtualTime.TotalMicroseconds);
-        var lost = new double[resources.Count];
+        var totalMicroseconds = Math.Max(1, results.Report.VirtualTime.TotalMicroseconds);
+        var downtime = new double[resources.Count];
         foreach (var each in results.Report.Metrics.Values)
             if (each.Metric == ResourcesTestbed.UnavailableSeconds.Name)
-                lost[each.Index] += each.Value;
+                downtime[each.Index] += each.Value;
         var plot = new Plot();
-        var bars = plot.Add.Bars([.. lost.Select(value => 100 * (1 - value / total))]);
+        var bars = plot.Add.Bars([.. downtime.Select(value => 100 * (1 - value / totalMicroseconds))]);
         bars.Horizontal = true;
         foreach (var bar in bars.Bars)
         {
@@ -89,9 +89,9 @@ internal static class Plots
     /// <summary>
     /// Plots the messages per second of the run that the results show. The scenario's faults are shaded.
     /// </summary>
-    public static void Messages(ScenarioResults results, Stream stream)
+    public static void PlotMessageRates(ScenarioResults results, Stream stream)
     {
-        var rates = MessageRates.Of(results.Recording, results.Shown.VirtualTime);
+        var rates = MessageRates.FromRecording(results.Recording, results.ShownRun.VirtualTime);
         var plot = new Plot();
         foreach (var window in FaultWindow.All(results))
         {
@@ -100,19 +100,19 @@ internal static class Plots
             span.LineStyle.Color = Color.FromHex("#DDCC77");
         }
 
-        Add(plot, "heartbeats", rates.Heartbeats, "#88CCEE");
-        Add(plot, "other messages", rates.Others, "#4477AA");
-        Add(plot, "lost", rates.Lost, "#CC6677");
+        AddRateLine(plot, "heartbeats", rates.Heartbeats, "#88CCEE");
+        AddRateLine(plot, "other messages", rates.Others, "#4477AA");
+        AddRateLine(plot, "lost", rates.Lost, "#CC6677");
         plot.Title($"{results.Report.Name}: messages with seed {results.Report.ShownSeed}, faults shaded");
         plot.XLabel("virtual seconds");
         plot.YLabel("messages a second");
         plot.ShowLegend(Alignment.UpperRight);
-        plot.Axes.SetLimitsX(0, Math.Max(1, results.Shown.VirtualTime.TotalSeconds));
+        plot.Axes.SetLimitsX(0, Math.Max(1, results.ShownRun.VirtualTime.TotalSeconds));
         plot.Axes.SetLimitsY(0, 1.15 * Math.Max(1, rates.Highest));
         Save(plot, stream);
     }
 
-    private static void Add(Plot plot, string name, IReadOnlyList<long> rates, string color)
+    private static void AddRateLine(Plot plot, string name, IReadOnlyList<long> rates, string color)
     {
         // Each point is drawn in the middle of the second that it counts.
         double[] seconds = [.. rates.Select((_, index) => index + 0.5)];

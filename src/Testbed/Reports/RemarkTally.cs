@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
 {
     public string Text => Remark.Kind == RemarkKind.HeldBeforeFault
-        ? $"line {Remark.Line}: {Remark.Text} (in {Words.Count(Runs, "run")}, first with seed {FirstSeed})"
+        ? $"line {Remark.Line}: {Remark.Text} (in {HumanFormat.Count(Runs, "run")}, first with seed {FirstSeed})"
         : $"line {Remark.Line}: {Remark.Text}";
 
     /// <summary>The kind as JSON, JUnit and CSV name it.</summary>
@@ -47,7 +47,7 @@ internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
 /// <summary>Adds up the remarks of the runs of one scenario, in any order.</summary>
 internal sealed class RemarkTally
 {
-    private const string Key = "remarks";
+    private const string JsonKey = "remarks";
 
     private readonly Dictionary<(RemarkKind Kind, string Subject), ReportedRemark> _remarks = [];
 
@@ -69,7 +69,7 @@ internal sealed class RemarkTally
     /// <summary>Adds the remarks that <see cref="Write"/> stored in a scenario's JSON object.</summary>
     public void Add(JsonElement scenario)
     {
-        if (!scenario.TryGetProperty(Key, out var remarks)) return;
+        if (!scenario.TryGetProperty(JsonKey, out var remarks)) return;
         foreach (var remark in remarks.EnumerateArray()) Add(ReportedRemark.Read(remark));
     }
 
@@ -79,7 +79,7 @@ internal sealed class RemarkTally
     /// because a claim is about every run.
     /// </summary>
     /// <param name="runs">The number of all runs.</param>
-    public IReadOnlyList<ReportedRemark> Reported(long runs) =>
+    public IReadOnlyList<ReportedRemark> GetReportable(long runs) =>
     [
         .. from each in _remarks.Values
            where each.Remark.Kind == RemarkKind.HeldBeforeFault || each.Runs == runs
@@ -91,7 +91,7 @@ internal sealed class RemarkTally
     public static void Write(IReadOnlyList<ReportedRemark> remarks, Utf8JsonWriter json)
     {
         if (remarks.Count == 0) return;
-        json.WriteStartArray(Key);
+        json.WriteStartArray(JsonKey);
         foreach (var remark in remarks) remark.Write(json);
         json.WriteEndArray();
     }
@@ -99,10 +99,10 @@ internal sealed class RemarkTally
     private void Add(ReportedRemark added)
     {
         var key = (added.Remark.Kind, added.Remark.Subject);
-        if (_remarks.TryGetValue(key, out var known))
+        if (_remarks.TryGetValue(key, out var existing))
         {
-            var first = known.FirstSeed <= added.FirstSeed ? known : added;
-            added = first with { Runs = known.Runs + added.Runs };
+            var first = existing.FirstSeed <= added.FirstSeed ? existing : added;
+            added = first with { Runs = existing.Runs + added.Runs };
         }
 
         _remarks[key] = added;

@@ -10,40 +10,40 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet seeds, CommandText command)
 {
-    private const int FailuresShown = 5;
+    private const int MaxFailuresShown = 5;
 
-    private readonly OrderedDictionary<(string Kind, string Id), ClaimSum> _claims = [];
+    private readonly OrderedDictionary<(string Kind, string Id), ClaimAccumulator> _claims = [];
     private readonly XxHash3 _hash = new();
     private readonly ExcusedRuns _excused = new();
     private readonly RemarkTally _remarks = new();
-    private SeedOutcome? _first;
-    private SeedOutcome? _firstFailed;
+    private SeedOutcome? _firstRun;
+    private SeedOutcome? _firstFailedRun;
     private TimeSpan _virtualTime;
     private long _events;
     private long _runs;
-    private string _bug = "";
+    private string _firstBug = "";
 
     public void Add(SeedOutcome run)
     {
-        _first ??= run;
-        if (run.Claims.Any(claim => claim.Verdict == Verdict.Failed)) _firstFailed ??= run;
+        _firstRun ??= run;
+        if (run.Claims.Any(claim => claim.Verdict == Verdict.Failed)) _firstFailedRun ??= run;
         _runs++;
         _excused.Add(run.Claims.Select(claim => claim.Invariant));
         _remarks.Add(run.Seed, run.Verdict, run.Remarks);
         _virtualTime += run.VirtualTime;
         _events += run.Events;
-        if (_bug == "" && run.Bug != "") _bug = $"seed {run.Seed}: {run.Bug}: {command.RepeatSeed(run.Seed)}";
+        if (_firstBug == "" && run.Bug != "") _firstBug = $"seed {run.Seed}: {run.Bug}: {command.RepeatSeed(run.Seed)}";
         _hash.Append(Encoding.ASCII.GetBytes(run.TraceHash));
         foreach (var claim in run.Claims)
         {
             // A generated workload may add a claim that earlier seeds did not have.
-            if (!_claims.TryGetValue((claim.Kind, claim.Id), out var sum))
+            if (!_claims.TryGetValue((claim.Kind, claim.Id), out var tally))
             {
-                sum = new ClaimSum(claim);
-                _claims.Add((claim.Kind, claim.Id), sum);
+                tally = new ClaimAccumulator(claim);
+                _claims.Add((claim.Kind, claim.Id), tally);
             }
 
-            sum.Add(run.Seed, claim, FailuresShown, command.RepeatSeed(run.Seed));
+            tally.Add(run.Seed, claim, MaxFailuresShown, command.RepeatSeed(run.Seed));
         }
     }
 
@@ -51,13 +51,13 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     /// <param name="difference">How two runs of the same seed differed. Empty if none did.</param>
     public ScenarioReport Finish(TimeSpan wallTime, IReadOnlyList<LimitResult> limits, string difference = "")
     {
-        var complete = seeds.ToString() == scenario.Seeds.ToString();
-        var claims = _claims.Values.Select(claim => claim.Finish(complete)).ToArray();
+        var ranAllSeeds = seeds.ToString() == scenario.Seeds.ToString();
+        var claims = _claims.Values.Select(claim => claim.Finish(ranAllSeeds)).ToArray();
         var verdicts = claims.Where(claim => !claim.IsUnseen).Select(claim => claim.Verdict)
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();
         var (verdict, note) = Judge(verdicts, difference);
-        var shownRun = _firstFailed ?? _first;
+        var shownRun = _firstFailedRun ?? _firstRun;
         return new ScenarioReport(
             world,
             scenario.FileName,
@@ -78,19 +78,19 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             ShownSeed = shownRun?.Seed ?? 0,
             Testbed = scenario.Testbed,
             Excused = _excused,
-            Remarks = _remarks.Reported(_runs),
+            Remarks = _remarks.GetReportable(_runs),
             Outcome = scenario.Outcome,
             Histories = shownRun?.Histories ?? [],
         };
     }
 
-    private string TraceHash => _runs == 1 && _first is { } only
+    private string TraceHash => _runs == 1 && _firstRun is { } only
         ? only.TraceHash
         : Convert.ToHexStringLower(_hash.GetCurrentHash());
 
     private (RunVerdict Verdict, string Note) Judge(IReadOnlyList<Verdict> verdicts, string difference)
     {
-        if (_bug != "") return (RunVerdict.Bug, _bug);
+        if (_firstBug != "") return (RunVerdict.Bug, _firstBug);
         if (difference != "") return (RunVerdict.Nondeterministic, difference);
         var failed = verdicts.Contains(Verdict.Failed);
         if (scenario.Outcome == Outcome.Unknown) return (RunVerdict.Passed, "an exploration: nothing is judged");
@@ -103,48 +103,51 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     }
 
     /// <summary>Adds up one claim over all runs, and keeps the first few runs that got its worst verdict.</summary>
-    private sealed class ClaimSum(ClaimOutcome claim)
+    private sealed class ClaimAccumulator(ClaimOutcome claim)
     {
         private readonly List<FailedRun> _failures = [];
         private readonly JudgementCounts _judgements = new();
         private Verdict _worst = Verdict.Held;
-        private long _count;
-        private bool _seen;
+        private long _worstCount;
+        private bool _wasSatisfied;
 
-        public void Add(ulong seed, ClaimOutcome outcome, int shown, string repeat)
+        public void Add(ulong seed, ClaimOutcome outcome, int maxFailures, string repeatCommand)
         {
             _judgements.Add(seed, outcome.Invariant);
-            _seen |= outcome.Seen;
+            _wasSatisfied |= outcome.Seen;
             if (outcome.Verdict == Verdict.Held) return;
             if (IsWorse(outcome.Verdict))
             {
                 // Report only the runs with the worst verdict: a failed run displaces the undecided ones.
                 _worst = outcome.Verdict;
                 _failures.Clear();
-                _count = 0;
+                _worstCount = 0;
             }
 
             if (outcome.Verdict != _worst) return;
-            _count++;
-            if (_failures.Count < shown)
+            _worstCount++;
+            if (_failures.Count < maxFailures)
                 _failures.Add(
-                    new(seed, outcome.At, outcome.Failure, outcome.Explanation, repeat) { Status = outcome.Status });
+                    new(seed, outcome.At, outcome.Failure, outcome.Explanation,
+                        repeatCommand) { Status = outcome.Status });
         }
 
-        /// <param name="complete">True if all of the scenario's own seeds were run.</param>
-        public ClaimReport Finish(bool complete)
+        /// <param name="ranAllSeeds">True if all of the scenario's own seeds were run.</param>
+        public ClaimReport Finish(bool ranAllSeeds)
         {
             var id = claim.Id;
             var kind = claim.Kind;
             var text = claim.Text;
             var line = claim.Line;
             if (kind != ClaimReport.Sometimes)
-                return new ClaimReport(id, kind, text, line, _worst, _count, _failures) { Judgements = _judgements };
-            if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, FailureCount: 0, Failures: []);
+                return new ClaimReport(
+                    id, kind, text, line, _worst, _worstCount, _failures) { Judgements = _judgements };
+            if (_wasSatisfied)
+                return new ClaimReport(id, kind, text, line, Verdict.Held, FailureCount: 0, Failures: []);
             // A 'sometimes' claim that no run satisfied fails only if all of the scenario's seeds were run. With a
             // subset, it stays undecided, because one of the other seeds may satisfy it.
-            return complete
-                ? new ClaimReport(id, kind, text, line, Verdict.Failed, _count, _failures)
+            return ranAllSeeds
+                ? new ClaimReport(id, kind, text, line, Verdict.Failed, _worstCount, _failures)
                 : new ClaimReport(id, kind, text, line, Verdict.Undecided, FailureCount: 0, Failures: []);
         }
 

@@ -18,8 +18,8 @@ internal static class ReproText
         if (results.Report.RemarksFail) command += $" {RunOutput.Strict}";
         var text = $"""
             {command}
-            program {ProgramText.Identity}
-            trace hash {SimulatedRun.Hash(results.Shown.TraceHash)}
+            program {BuildIdentity.Identity}
+            trace hash {SimulatedRun.FormatHash(results.ShownRun.TraceHash)}
 
             """;
         stream.Write(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n")));

@@ -22,6 +22,6 @@ internal static class RunOutput
     {
         if (format == "json") terminal.WriteBytes(stream => JsonReport.Write(report, stream));
         else new ConsoleReport(terminal).Write(report);
-        GitHubReport.OfProcess.Write(report, format == "json" ? terminal.Error : terminal.Output);
+        GitHubReport.ForCurrentProcess.Write(report, format == "json" ? terminal.Error : terminal.Output);
     }
 }

@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <summary>The results of a command that runs scenarios. Every output format is generated from this record.</summary>
 internal sealed record RunReport(DateTimeOffset StartedAt, TimeSpan WallTime, IReadOnlyList<ScenarioReport> Scenarios)
 {
-    public int Passed => Scenarios.Count(scenario => scenario.Verdict == RunVerdict.Passed);
+    public int PassedCount => Scenarios.Count(scenario => scenario.Verdict == RunVerdict.Passed);
 
     /// <summary>The exit code for the most severe verdict of all scenarios.</summary>
     public int ExitCode => Scenarios.Select(scenario => scenario.Verdict).DefaultIfEmpty().Max() switch
@@ -20,7 +20,8 @@ internal sealed record RunReport(DateTimeOffset StartedAt, TimeSpan WallTime, IR
     };
 
     /// <summary>Returns the report under <c>--strict</c>, in which a remark fails its scenario.</summary>
-    public RunReport Strictly() => this with { Scenarios = [.. Scenarios.Select(scenario => scenario.Strictly())] };
+    public RunReport ApplyStrictMode() =>
+        this with { Scenarios = [.. Scenarios.Select(scenario => scenario.ApplyStrictMode())] };
 }
 
 /// <summary>The verdict of a scenario over all its seeds, in ascending order of severity.</summary>
@@ -110,7 +111,7 @@ internal sealed record ScenarioReport(
     public bool RemarksFail { get; init; }
 
     /// <summary>Applies <c>--strict</c>: a scenario that is expected to pass fails if it has a remark.</summary>
-    public ScenarioReport Strictly()
+    public ScenarioReport ApplyStrictMode()
     {
         if (Remarks.Count == 0 || Outcome != Outcome.Pass) return this;
         return this with
@@ -162,7 +163,7 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
     public Standstill? Status { get; init; }
 
     /// <summary>The lines that describe the causes of the failure and what the nodes were waiting for.</summary>
-    public IEnumerable<string> Details => [.. Why?.Lines() ?? [], .. Status?.Lines() ?? []];
+    public IEnumerable<string> Details => [.. Why?.FormatLines() ?? [], .. Status?.Lines() ?? []];
 
     /// <summary>A one-line summary: safety or liveness, the seed, the time, the nodes, and the explanation.</summary>
     public string Headline
@@ -171,7 +172,7 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
         {
             var kind = Kind?.ToString().ToLowerInvariant() ?? "not decided";
             var about = Why is { Nodes.Count: > 0 } ? $", about {string.Join(" and ", Why.Nodes)}" : "";
-            return $"{kind}, seed {Seed} at {Words.Moment(At)}{about}: {Explanation}";
+            return $"{kind}, seed {Seed} at {HumanFormat.RunTime(At)}{about}: {Explanation}";
         }
     }
 }
@@ -180,7 +181,7 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
 /// <param name="Node">The node that it is about; empty for the scenario itself.</param>
 internal sealed record StoryLine(TimeSpan At, string Node, string Kind, string Text)
 {
-    public static StoryLine Of(KeyEvent change, ClusterConfiguration cluster)
+    public static StoryLine FromKeyEvent(KeyEvent change, ClusterConfiguration cluster)
     {
         var nodeName = change.Node is { } node ? cluster.NameOf(node) : "";
         return new(new TimeSpan(change.Time), nodeName, change.What.Kind, change.Text);

@@ -11,20 +11,20 @@ internal sealed record SarifFinding(
     /// Lists the checks of a scenario: its claims, its limits, its remarks under <c>--strict</c>, and one check that
     /// the runs were deterministic and hit no bug in Ocf.
     /// </summary>
-    public static IEnumerable<SarifFinding> All(ScenarioReport scenario)
+    public static IEnumerable<SarifFinding> ListFor(ScenarioReport scenario)
     {
         foreach (var claim in scenario.Claims)
         {
-            var first = claim.Failures.FirstOrDefault();
+            var firstFailure = claim.Failures.FirstOrDefault();
             yield return new SarifFinding(
                 $"OCF/{claim.Id}",
                 $"{claim.Kind}: {claim.Text}",
-                ClaimHelp.Of(claim, scenario.Testbed),
+                ClaimHelp.HelpFor(claim, scenario.Testbed),
                 Math.Max(1, claim.Line),
                 claim.IsUnseen ? Verdict.Held : claim.Verdict,
-                Describe(claim, first),
-                first?.Why,
-                first?.Repeat ?? scenario.Repeat);
+                Describe(claim, firstFailure),
+                firstFailure?.Why,
+                firstFailure?.Repeat ?? scenario.Repeat);
         }
 
         foreach (var limit in scenario.Limits)
@@ -59,10 +59,10 @@ internal sealed record SarifFinding(
             scenario.Repeat);
     }
 
-    private static string Describe(ClaimReport claim, FailedRun? first)
+    private static string Describe(ClaimReport claim, FailedRun? firstFailure)
     {
-        if (first is null) return claim.Verdict == Verdict.Held ? "" : $"'{claim.Text}' came true in no run";
-        var more = claim.FailureCount > 1 ? $" (and in {Words.Count(claim.FailureCount - 1, "more run")})" : "";
-        return $"{first.Headline}{more}";
+        if (firstFailure is null) return claim.Verdict == Verdict.Held ? "" : $"'{claim.Text}' came true in no run";
+        var more = claim.FailureCount > 1 ? $" (and in {HumanFormat.Count(claim.FailureCount - 1, "more run")})" : "";
+        return $"{firstFailure.Headline}{more}";
     }
 }

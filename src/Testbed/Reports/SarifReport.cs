@@ -28,7 +28,7 @@ internal static class SarifReport
 
     private static void WriteRun(Utf8JsonWriter json, RunReport report, ScenarioReport scenario)
     {
-        var findings = SarifFinding.All(scenario).ToArray();
+        var findings = SarifFinding.ListFor(scenario).ToArray();
         json.WriteStartObject();
         json.WriteStartObject("tool");
         json.WriteStartObject("driver");
@@ -86,8 +86,8 @@ internal static class SarifReport
         json.WriteEndArray();
         if (finding.Why is { } why)
         {
-            WriteRelated(json, scenario, why);
-            WriteFlow(json, scenario, finding, why);
+            WriteRelatedLocation(json, scenario, why);
+            WriteCodeFlow(json, scenario, finding, why);
         }
 
         json.WriteStartObject("partialFingerprints");
@@ -99,23 +99,24 @@ internal static class SarifReport
         json.WriteEndObject();
     }
 
-    private static void WriteRelated(Utf8JsonWriter json, ScenarioReport scenario, Why why)
+    private static void WriteRelatedLocation(Utf8JsonWriter json, ScenarioReport scenario, Why why)
     {
-        if (why.Culprit is not { } culprit) return;
+        if (why.LikelyCause is not { } culprit) return;
         json.WriteStartArray("relatedLocations");
-        WriteLocation(json, scenario.FileName, culprit.Line, $"at {Words.Moment(culprit.Since)}: {culprit.Text}");
+        WriteLocation(
+            json, scenario.FileName, culprit.Line, $"at {HumanFormat.RunTime(culprit.Since)}: {culprit.Text}");
         json.WriteEndArray();
     }
 
     /// <summary>Writes the causal chain in chronological order, as SARIF requires, so the failure comes last.</summary>
-    private static void WriteFlow(Utf8JsonWriter json, ScenarioReport scenario, SarifFinding finding, Why why)
+    private static void WriteCodeFlow(Utf8JsonWriter json, ScenarioReport scenario, SarifFinding finding, Why why)
     {
         json.WriteStartArray("codeFlows");
         json.WriteStartObject();
         json.WriteStartArray("threadFlows");
         json.WriteStartObject();
         json.WriteStartArray("locations");
-        foreach (var (index, line) in why.Because.Reverse().Index())
+        foreach (var (index, line) in why.CausalChain.Reverse().Index())
         {
             var step = why.Faults.FirstOrDefault(fault => fault.Since == line.At);
             var node = line.Node == "" ? "" : line.Node + " ";
@@ -123,7 +124,8 @@ internal static class SarifReport
             json.WriteNumber("executionOrder", index + 1);
             json.WritePropertyName("location");
             WriteLocation(
-                json, scenario.FileName, step?.Line ?? finding.Line, $"{Words.Moment(line.At)}: {node}{line.Text}");
+                json, scenario.FileName, step?.Line ?? finding.Line,
+                $"{HumanFormat.RunTime(line.At)}: {node}{line.Text}");
             json.WriteEndObject();
         }
 
@@ -139,7 +141,7 @@ internal static class SarifReport
         json.WriteStartObject();
         json.WriteStartObject("physicalLocation");
         json.WriteStartObject("artifactLocation");
-        json.WriteString("uri", UriOf(file));
+        json.WriteString("uri", ToUri(file));
         json.WriteEndObject();
         json.WriteStartObject("region");
         json.WriteNumber("startLine", line);
@@ -156,7 +158,7 @@ internal static class SarifReport
         json.WriteEndObject();
     }
 
-    private static string UriOf(string file) => Path.IsPathRooted(file)
+    private static string ToUri(string file) => Path.IsPathRooted(file)
         ? new Uri(file).AbsoluteUri
         : string.Join('/', file.Split(Path.DirectorySeparatorChar).Select(Uri.EscapeDataString));
 
@@ -167,7 +169,7 @@ internal static class SarifReport
     private static string Fingerprint(ScenarioReport scenario, SarifFinding finding)
     {
         var causes = finding.Why?.Faults.Where(fault => fault.IsCause).Select(fault => fault.Step).Distinct() ?? [];
-        var what = $"{scenario.Name}\n{finding.Rule}\n{string.Join(' ', causes)}";
-        return XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(what)).ToString("x16");
+        var identity = $"{scenario.Name}\n{finding.Rule}\n{string.Join(' ', causes)}";
+        return XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(identity)).ToString("x16");
     }
 }

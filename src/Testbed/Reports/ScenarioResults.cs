@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <param name="run">The report of this scenario alone.</param>
 internal sealed class ScenarioResults(Scenario scenario, RunReport run)
 {
-    private (RunResult Run, RunTrace Trace)? _shown;
+    private (RunResult Run, RunTrace Trace)? _tracedRun;
 
     /// <summary>The scenario as instantiated for the seed that is shown.</summary>
     public Scenario Scenario { get; } = scenario.For(run.Scenarios[0].ShownSeed);
@@ -23,21 +23,21 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
     /// The run that the files show event by event: the first that failed, or else the first. It is repeated with
     /// recording on first use, so that no run is recorded needlessly.
     /// </summary>
-    public RunResult Shown => field ??= Report.Options.StopAtBrokenClaim
-        ? Recorded.Run
+    public RunResult ShownRun => field ??= Report.Options.StopAtBrokenClaim
+        ? TracedRun.Run
         : ScenarioRunner.Run(Scenario, Report.ShownSeed, Report.Options with { Record = true });
 
     /// <summary>The choices made in the shown run, up to its first failure.</summary>
-    public RunTrace Trace => Recorded.Trace;
+    public RunTrace Trace => TracedRun.Trace;
 
     public Recording Recording =>
-        Shown.Recording ?? throw new InvalidOperationException("a run that was to be recorded was not");
+        ShownRun.Recording ?? throw new InvalidOperationException("a run that was to be recorded was not");
 
     /// <summary>
     /// The shown run, repeated on first use to capture its trace. A trace ends at the first failure, so this run can
-    /// serve as <see cref="Shown"/> only if the original run stopped there too.
+    /// serve as <see cref="ShownRun"/> only if the original run stopped there too.
     /// </summary>
-    private (RunResult Run, RunTrace Trace) Recorded => _shown ??= RunTrace.Record(
+    private (RunResult Run, RunTrace Trace) TracedRun => _tracedRun ??= RunTrace.Record(
         Scenario, Report.ShownSeed, RunOptions.Default with { Record = Report.Options.StopAtBrokenClaim },
-        ProgramText.Identity, search: "");
+        BuildIdentity.Identity, search: "");
 }

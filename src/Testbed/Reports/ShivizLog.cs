@@ -19,77 +19,77 @@ internal static class ShivizLog
     private const int MaxLines = 10_000;
 
     /// <summary>The host name for scenario events that concern no particular node.</summary>
-    private const string Outside = "scenario";
+    private const string ScenarioHost = "scenario";
 
     public static void Write(ScenarioResults results, Stream stream)
     {
-        using var lines = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
-        foreach (var entry in Entries(results))
+        using var writer = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
+        foreach (var entry in BuildEntries(results))
         {
-            var clock = string.Join(", ", entry.Clock.Select(at => $"\"{at.Key}\":{at.Value}"));
-            lines.WriteLine($"{entry.Host} {{{clock}}}");
-            lines.WriteLine(entry.Text.ReplaceLineEndings(" "));
+            var clock = string.Join(", ", entry.Clock.Select(component => $"\"{component.Key}\":{component.Value}"));
+            writer.WriteLine($"{entry.Host} {{{clock}}}");
+            writer.WriteLine(entry.Text.ReplaceLineEndings(" "));
         }
     }
 
-    internal static IEnumerable<ShivizEntry> Entries(ScenarioResults results)
+    internal static IEnumerable<ShivizEntry> BuildEntries(ScenarioResults results)
     {
         var clocks = new VectorClocks();
-        var sendings = SendingsIn(results.Recording);
-        var first = FirstEvent(results, sendings);
-        var changes = results.Shown.Story.ToLookup(each => each.Number);
+        var sendersByEvent = FindSendersByEvent(results.Recording);
+        var firstEvent = FindFirstLoggedEvent(results, sendersByEvent);
+        var changes = results.ShownRun.Story.ToLookup(each => each.Number);
         // Changes with the number 0 precede the first event, so they belong only in a log that starts there.
-        if (first == 1)
-            foreach (var key in changes[0])
-                yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
-        foreach (var recorded in results.Recording.Events.Skip((int)first - 1))
+        if (firstEvent == 1)
+            foreach (var change in changes[0])
+                yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
+        foreach (var recorded in results.Recording.Events.Skip((int)firstEvent - 1))
         {
-            if (IsShown(recorded, sendings) && recorded.Node is { } node)
+            if (IsShown(recorded, sendersByEvent) && recorded.Node is { } node)
             {
                 if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
                     clocks.Receive(NameOf(results, node), NameOf(results, from), recorded.Cause);
-                yield return Entry(
+                yield return CreateEntry(
                     clocks, recorded.Number, NameOf(results, node), recorded.Time, Describe(results, recorded));
             }
 
-            foreach (var key in changes[recorded.Number])
-                yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
-            foreach (var sender in sendings.GetValueOrDefault(recorded.Number, NodeSet.Empty))
-                clocks.Remember(NameOf(results, sender), recorded.Number);
+            foreach (var change in changes[recorded.Number])
+                yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
+            foreach (var sender in sendersByEvent.GetValueOrDefault(recorded.Number, NodeSet.Empty))
+                clocks.RecordSend(NameOf(results, sender), recorded.Number);
         }
     }
 
-    private static ShivizEntry Entry(VectorClocks clocks, long number, string host, long time, string text) =>
-        new(number, host, clocks.Tick(host), $"{Words.Moment(new TimeSpan(time))} {text}");
+    private static ShivizEntry CreateEntry(VectorClocks clocks, long number, string host, long time, string text) =>
+        new(number, host, clocks.Tick(host), $"{HumanFormat.RunTime(new TimeSpan(time))} {text}");
 
     /// <summary>Maps each event number to the nodes that sent a message worth showing in that event.</summary>
-    private static Dictionary<long, NodeSet> SendingsIn(Recording recording)
+    private static Dictionary<long, NodeSet> FindSendersByEvent(Recording recording)
     {
-        var sendings = new Dictionary<long, NodeSet>();
+        var sendersByEvent = new Dictionary<long, NodeSet>();
         foreach (var recorded in recording.Events)
             if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
-                sendings[recorded.Cause] = sendings.GetValueOrDefault(recorded.Cause) + from;
-        return sendings;
+                sendersByEvent[recorded.Cause] = sendersByEvent.GetValueOrDefault(recorded.Cause) + from;
+        return sendersByEvent;
     }
 
     /// <summary>
     /// Returns whether to log an event. Timers, answers and disk events are logged only if they caused a message to be
     /// sent.
     /// </summary>
-    private static bool IsShown(RecordedEvent recorded, Dictionary<long, NodeSet> sendings) =>
+    private static bool IsShown(RecordedEvent recorded, Dictionary<long, NodeSet> sendersByEvent) =>
         EventWords.IsTelling(recorded.Content)
-        || (recorded.Node is { } node && sendings.GetValueOrDefault(recorded.Number).Contains(node));
+        || (recorded.Node is { } node && sendersByEvent.GetValueOrDefault(recorded.Number).Contains(node));
 
     /// <summary>Returns the number of the earliest event from which the log fits into <see cref="MaxLines"/>.</summary>
-    private static long FirstEvent(ScenarioResults results, Dictionary<long, NodeSet> sendings)
+    private static long FindFirstLoggedEvent(ScenarioResults results, Dictionary<long, NodeSet> sendersByEvent)
     {
         var events = results.Recording.Events;
-        var changes = results.Shown.Story.ToLookup(each => each.Number);
+        var changes = results.ShownRun.Story.ToLookup(each => each.Number);
         var count = 0;
         for (var i = events.Count - 1; i >= 0; i--)
         {
             count += changes[events[i].Number].Count();
-            if (IsShown(events[i], sendings)) count++;
+            if (IsShown(events[i], sendersByEvent)) count++;
             if (count > MaxLines) return events[i].Number + 1;
         }
 
@@ -104,7 +104,7 @@ internal static class ShivizLog
     }
 
     private static string HostOf(ScenarioResults results, KeyEvent change) =>
-        change.Node is { } node ? NameOf(results, node) : Outside;
+        change.Node is { } node ? NameOf(results, node) : ScenarioHost;
 
     private static string NameOf(ScenarioResults results, NodeId node) => results.Scenario.Cluster.NameOf(node);
 }

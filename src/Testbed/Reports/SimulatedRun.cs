@@ -6,13 +6,13 @@ namespace Ocf.Cli;
 /// <summary>Converts the result of a simulated run into the types that reports use.</summary>
 internal static class SimulatedRun
 {
-    public static SeedOutcome Outcome(Scenario scenario, RunResult run) => new(
+    public static SeedOutcome ToOutcome(Scenario scenario, RunResult run) => new(
         run.Seed,
-        Hash(run.TraceHash),
+        FormatHash(run.TraceHash),
         run.Events,
         run.VirtualTime,
-        Claims(run),
-        [.. Story(scenario.For(run.Seed), run)],
+        ToClaimOutcomes(run),
+        [.. ToStoryLines(scenario.For(run.Seed), run)],
         run.Bug)
     {
         Histories = run.Histories,
@@ -23,20 +23,20 @@ internal static class SimulatedRun
     /// <summary>
     /// Converts the run's claims and invariants. A claim that was waiting for progress also gets the nodes' status.
     /// </summary>
-    public static IReadOnlyList<ClaimOutcome> Claims(RunResult run)
+    public static IReadOnlyList<ClaimOutcome> ToClaimOutcomes(RunResult run)
     {
-        var claims = run.Claims.Select(Outcome);
-        var invariants = run.Promises.Select(result => Outcome(result, run.VirtualTime));
+        var claims = run.Claims.Select(ToOutcome);
+        var invariants = run.Promises.Select(result => ToOutcome(result, run.VirtualTime));
         return [.. claims.Concat(invariants).Select(AddStatus)];
 
         ClaimOutcome AddStatus(ClaimOutcome each) =>
-            IsAwaited(each, run) ? each with { Status = run.StandstillAt(each.At) } : each;
+            WasWaitingForProgress(each, run) ? each with { Status = run.StandstillAt(each.At) } : each;
     }
 
-    public static string Hash(ulong hash) => hash.ToString("x16");
+    public static string FormatHash(ulong hash) => hash.ToString("x16");
 
     /// <summary>Returns whether the claim is a liveness failure, or is one that left the run undecided.</summary>
-    private static bool IsAwaited(ClaimOutcome claim, RunResult run)
+    private static bool WasWaitingForProgress(ClaimOutcome claim, RunResult run)
     {
         if (claim.Verdict == Verdict.Failed) return claim.Failure == FailureKind.Liveness;
         return claim is { Verdict: Verdict.Undecided, Kind: not ClaimReport.Sometimes }
@@ -47,21 +47,21 @@ internal static class SimulatedRun
     /// Returns the timeline without consecutive duplicates. For example, both a machine and its daemon report a power
     /// cut.
     /// </summary>
-    private static IEnumerable<StoryLine> Story(Scenario scenario, RunResult run)
+    private static IEnumerable<StoryLine> ToStoryLines(Scenario scenario, RunResult run)
     {
-        KeyEvent? last = null;
+        KeyEvent? previous = null;
         foreach (var change in run.Story)
         {
-            if (change.Text == last?.Text && change.Node == last.Node) continue;
-            last = change;
-            yield return StoryLine.Of(change, scenario.Cluster);
+            if (change.Text == previous?.Text && change.Node == previous.Node) continue;
+            previous = change;
+            yield return StoryLine.FromKeyEvent(change, scenario.Cluster);
         }
     }
 
-    private static ClaimOutcome Outcome(ClaimResult result) => new(
+    private static ClaimOutcome ToOutcome(ClaimResult result) => new(
         result.Claim.Id,
         result.Claim.Kind.ToString().ToLowerInvariant(),
-        ClaimText.Of(result.Claim),
+        ClaimText.Format(result.Claim),
         result.Claim.Line,
         result.Verdict,
         result.Kind,
@@ -69,7 +69,7 @@ internal static class SimulatedRun
         result.Explanation,
         result.Seen);
 
-    private static ClaimOutcome Outcome(PromiseResult result, TimeSpan end) => new(
+    private static ClaimOutcome ToOutcome(PromiseResult result, TimeSpan end) => new(
         result.Promise.Id,
         "invariant",
         result.Promise.Sentence,

@@ -14,15 +14,15 @@ internal static class StandstillJson
     {
         if (status is null) return;
         json.WriteStartObject(Key);
-        json.WriteNumber("atSeconds", JsonText.Seconds(status.At));
+        json.WriteNumber("atSeconds", JsonText.ToSeconds(status.At));
         json.WriteStartArray("nodes");
         foreach (var node in status.Nodes)
         {
             json.WriteStartObject();
             json.WriteString("node", node.Node);
             json.WriteString("state", node.State);
-            WriteTexts(json, "waits", node.Waits);
-            WriteTexts(json, "warnings", node.Warnings);
+            WriteStringArray(json, "waits", node.Waits);
+            WriteStringArray(json, "warnings", node.Warnings);
             json.WriteEndObject();
         }
 
@@ -39,13 +39,14 @@ internal static class StandstillJson
     }
 
     private static NodeWaits ReadNode(JsonElement json) => new(
-        Text(json.GetProperty("node")), Text(json.GetProperty("state")),
-        [.. json.GetProperty("waits").EnumerateArray().Select(Text)],
-        [.. json.GetProperty("warnings").EnumerateArray().Select(Text)]);
+        ReadString(json.GetProperty("node")), ReadString(json.GetProperty("state")),
+        [.. json.GetProperty("waits").EnumerateArray().Select(ReadString)],
+        [.. json.GetProperty("warnings").EnumerateArray().Select(ReadString)]);
 
-    private static string Text(JsonElement json) => json.GetString() ?? throw new FormatException("a text is null");
+    private static string ReadString(JsonElement json) =>
+        json.GetString() ?? throw new FormatException("a text is null");
 
-    private static void WriteTexts(Utf8JsonWriter json, string name, IEnumerable<string> texts)
+    private static void WriteStringArray(Utf8JsonWriter json, string name, IEnumerable<string> texts)
     {
         json.WriteStartArray(name);
         foreach (var text in texts) json.WriteStringValue(text);

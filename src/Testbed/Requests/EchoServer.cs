@@ -8,16 +8,16 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class EchoServer
 {
-    private const int MostBytes = 4096;
+    private const int BufferSize = 4096;
 
     public static void Run(string path)
     {
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         // Bind under a temporary name, so that the socket appears only when it accepts connections.
-        var early = path + ".new";
-        listener.Bind(new UnixDomainSocketEndPoint(early));
+        var temporaryPath = path + ".new";
+        listener.Bind(new UnixDomainSocketEndPoint(temporaryPath));
         listener.Listen();
-        File.Move(early, path);
+        File.Move(temporaryPath, path);
         while (true)
         {
             var client = listener.Accept();
@@ -29,7 +29,7 @@ internal static class EchoServer
     {
         using (client)
         {
-            var bytes = new byte[MostBytes];
+            var bytes = new byte[BufferSize];
             while (true)
             {
                 var length = client.Receive(bytes);

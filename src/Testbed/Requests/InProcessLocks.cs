@@ -21,19 +21,19 @@ internal sealed class InProcessLocks
 
     /// <summary>Creates a lock manager and tells it that it is the only member of a quorate view.</summary>
     public InProcessLocks() =>
-        Run(new QuorumDecided(
+        Process(new QuorumDecided(
             new View(new ViewId(Epoch: 1, Self), [new Member(Self, Incarnation: 1, Born: 1)], [1], FeatureLevel.Locks),
             Quorate: true));
 
     /// <summary>Acquires and releases one lock, and returns the elapsed time in ticks.</summary>
-    public long Turn()
+    public long TimeAcquireAndRelease()
     {
         var began = Stopwatch.GetTimestamp();
         var call = new ClientCall(Session: 1, ++_calls);
-        var response = Run(
+        var response = Process(
             new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "") { Call = call });
         Invariant.That(response is LockTold { Outcome: LockOutcome.Granted });
-        Run(new CallEnded(call));
+        Process(new CallEnded(call));
         return Stopwatch.GetElapsedTime(began).Ticks;
     }
 
@@ -41,7 +41,7 @@ internal sealed class InProcessLocks
     /// Feeds an event to the lock manager, followed by every message that it sends as a result. Returns its last answer
     /// to the client, or null if it gave none.
     /// </summary>
-    private ClientAnswer? Run(Event first)
+    private ClientAnswer? Process(Event first)
     {
         ClientAnswer? answer = null;
         _events.Enqueue(first);

@@ -14,8 +14,8 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class LockSpeedCommand
 {
-    private const int Nodes = 3;
-    private const int Turns = 1000;
+    private const int NodeCount = 3;
+    private const int LocksPerRound = 1000;
 
     public static Command Create(Terminal terminal)
     {
@@ -26,19 +26,19 @@ internal static class LockSpeedCommand
             DefaultValueFactory = _ => "reports",
         };
         var rounds = NumberOption.Create(
-            "--rounds", "N", $"How often {Turns} locks of each kind are taken", defaultValue: 10);
+            "--rounds", "N", $"How often {LocksPerRound} locks of each kind are taken", defaultValue: 10);
         var locks = NumberOption.Create(
             "--recover", "N", "How many locks the node masters that is killed in the end", defaultValue: 100_000,
-            least: 0, most: LockLimits.OnNode);
+            min: 0, max: LockLimits.OnNode);
         var command = new Command("locks", "Measure how fast clients get locks, beside PostgreSQL")
         {
             folder, rounds, locks,
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var times = parsed.GetValue(rounds);
-            var many = parsed.GetValue(locks);
-            var (rows, recovery) = await MeasureAsync(times, many, stop);
+            var roundCount = parsed.GetValue(rounds);
+            var lockCount = parsed.GetValue(locks);
+            var (rows, recovery) = await MeasureAsync(roundCount, lockCount, stop);
             WriteResults(rows, recovery, terminal.Output);
             TextFile.Save(
                 Path.Combine(parsed.GetValue(folder) ?? ".", "locks.md"), page => WritePage(rows, recovery, page));
@@ -53,32 +53,34 @@ internal static class LockSpeedCommand
         var nodes = new List<PinnedProcess>();
         try
         {
-            string At(string name) => Path.Combine(folder.FullName, name);
-            ClusterKey.Create(At("key"));
-            var members = Enumerable.Range(1, Nodes).Select(i => $"n{i}: {{address: 127.63.0.{i}}}");
-            await File.WriteAllTextAsync(At("n1.yaml"), $$"""
+            string PathOf(string name) => Path.Combine(folder.FullName, name);
+            ClusterKey.Create(PathOf("key"));
+            var members = Enumerable.Range(1, NodeCount).Select(i => $"n{i}: {{address: 127.63.0.{i}}}");
+            await File.WriteAllTextAsync(PathOf("n1.yaml"), $$"""
                 name: locks
                 key-file: key
                 nodes: { {{string.Join(", ", members)}} }
                 properties: {fencing-enabled: false}
                 """, stop);
             AgedState.Restore(
-                At("n1.yaml"), Enumerable.Range(1, Nodes).Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
-            for (var i = 1; i <= Nodes; i++)
+                PathOf("n1.yaml"),
+                Enumerable.Range(1, NodeCount).Select(i => ($"n{i}", PathOf($"n{i}.yaml"), PathOf($"d{i}"))));
+            for (var i = 1; i <= NodeCount; i++)
                 nodes.Add(new PinnedProcess(
-                    At($"s{i}"), "node", "run", "--config", At($"n{i}.yaml"), "--node", $"n{i}", "--data",
-                    At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime"));
-            Cluster[] clusters = [.. Enumerable.Range(1, Nodes).Select(i => new Cluster(At($"s{i}")))];
-            await AgingWork.RunAsync(clusters, stop);
-            var inside = new InProcessLocks();
+                    PathOf($"s{i}"), "node", "run", "--config", PathOf($"n{i}.yaml"), "--node", $"n{i}", "--data",
+                    PathOf($"d{i}"), "--socket", PathOf($"s{i}"), "--no-realtime"));
+            Cluster[] clusters = [.. Enumerable.Range(1, NodeCount).Select(i => new Cluster(PathOf($"s{i}")))];
+            await AgingWorkload.RunAsync(clusters, stop);
+            var inProcess = new InProcessLocks();
             RequestsRow[] rows =
             [
-                RequestsRow.Of(
+                RequestsRow.Measure(
                     "taken and released, inside the lock manager", rounds,
-                    () => [.. Enumerable.Range(0, Turns).Select(_ => inside.Turn())]),
+                    () => [.. Enumerable.Range(0, LocksPerRound).Select(_ => inProcess.TimeAcquireAndRelease())]),
                 .. Measure(clusters[0].Locks, clusters[1].Locks, rounds),
-                RequestsRow.Of("taken and released, by a program that blocks", rounds, () => TurnBlocking(At("s1"))),
-                .. PostgreSqlLocks.Measure(rounds, Turns),
+                RequestsRow.Measure(
+                    "taken and released, by a program that blocks", rounds, () => TimeBlockingRound(PathOf("s1"))),
+                .. PostgreSqlLocks.Measure(rounds, LocksPerRound),
             ];
             return (rows, await LockRecoveryTime.MeasureAsync(clusters, nodes, locks, stop));
         }
@@ -90,84 +92,86 @@ internal static class LockSpeedCommand
     }
 
     /// <summary>Measures local locks, locks that two nodes use, and the handover of a lock between nodes.</summary>
-    private static IEnumerable<RequestsRow> Measure(ClusterLocks here, ClusterLocks there, int rounds)
+    private static IEnumerable<RequestsRow> Measure(ClusterLocks local, ClusterLocks remote, int rounds)
     {
-        long[] Turn(Func<int, string> name) => TurnAsync(here, name).GetAwaiter().GetResult();
+        long[] TimeRound(Func<int, string> name) => TimeRoundAsync(local, name).GetAwaiter().GetResult();
         // Warm up. This result is discarded.
-        RequestsRow.Of("warm", rounds, () => Turn(_ => "own"));
-        yield return RequestsRow.Of("taken and released, on the node that uses it", rounds, () => Turn(_ => "own"));
+        RequestsRow.Measure("warm", rounds, () => TimeRound(_ => "own"));
+        yield return RequestsRow.Measure(
+            "taken and released, on the node that uses it", rounds, () => TimeRound(_ => "own"));
         // While two nodes use a lock, its master decides on it. The masters are spread evenly over all nodes.
         const int sharedCount = 30;
         var shared = Enumerable.Range(0, sharedCount).Select(i => $"shared/{i}").ToArray();
-        var kept = shared.Select(name => there.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
-        Turn(i => shared[i % sharedCount]);
-        yield return RequestsRow.Of(
-            "taken and released, where two nodes use it", rounds, () => Turn(i => shared[i % sharedCount]));
-        foreach (var hold in kept) hold.ReleaseAsync().GetAwaiter().GetResult();
-        yield return RequestsRow.Of(
+        var remoteHolds =
+            shared.Select(name => remote.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
+        TimeRound(i => shared[i % sharedCount]);
+        yield return RequestsRow.Measure(
+            "taken and released, where two nodes use it", rounds, () => TimeRound(i => shared[i % sharedCount]));
+        foreach (var hold in remoteHolds) hold.ReleaseAsync().GetAwaiter().GetResult();
+        yield return RequestsRow.Measure(
             "handed over to a program on another node", rounds,
-            () => HandOverAsync(here, there).GetAwaiter().GetResult());
+            () => TimeHandoversAsync(local, remote).GetAwaiter().GetResult());
     }
 
     /// <summary>Acquires and releases locks for one round, and returns the duration of each pair in ticks.</summary>
-    private static async Task<long[]> TurnAsync(ClusterLocks locks, Func<int, string> name)
+    private static async Task<long[]> TimeRoundAsync(ClusterLocks locks, Func<int, string> name)
     {
-        var took = new long[Turns];
-        for (var i = 0; i < Turns; i++)
+        var durations = new long[LocksPerRound];
+        for (var i = 0; i < LocksPerRound; i++)
         {
             var began = Stopwatch.GetTimestamp();
             var hold = await locks.AcquireAsync(name(i)).ConfigureAwait(false);
             await hold.DisposeAsync().ConfigureAwait(false);
-            took[i] = Stopwatch.GetElapsedTime(began).Ticks;
+            durations[i] = Stopwatch.GetElapsedTime(began).Ticks;
         }
 
-        return took;
+        return durations;
     }
 
     /// <summary>Acquires and releases a lock with blocking system calls only, as a C client would.</summary>
-    private static long[] TurnBlocking(string path)
+    private static long[] TimeBlockingRound(string path)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         socket.Connect(new UnixDomainSocketEndPoint(path));
-        var took = new long[Turns];
+        var durations = new long[LocksPerRound];
         var answer = new byte[ClientFrames.MaxTold];
-        for (var i = 0; i < Turns; i++)
+        for (var i = 0; i < LocksPerRound; i++)
         {
             var call = (ulong)i + 1;
-            var take = new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "");
+            var request = new TakeLock("own", LockMode.Exclusive, Timeout.InfiniteTimeSpan, Text: "", Owner: "");
             var began = Stopwatch.GetTimestamp();
-            socket.Send(ClientFrames.Encode(new ClientAsk(call, take)));
+            socket.Send(ClientFrames.Encode(new ClientAsk(call, request)));
             socket.Receive(answer);
             // An empty request ends the call, which releases the lock.
             socket.Send(ClientFrames.Encode(new ClientAsk(call, Request: null)));
-            took[i] = Stopwatch.GetElapsedTime(began).Ticks;
+            durations[i] = Stopwatch.GetElapsedTime(began).Ticks;
         }
 
-        return took;
+        return durations;
     }
 
     /// <summary>
     /// Passes one lock back and forth between two nodes. Returns the ticks from each release to the next grant.
     /// </summary>
-    private static async Task<long[]> HandOverAsync(ClusterLocks here, ClusterLocks there)
+    private static async Task<long[]> TimeHandoversAsync(ClusterLocks local, ClusterLocks remote)
     {
-        var took = new long[Turns];
-        var hold = await here.AcquireAsync("passed").ConfigureAwait(false);
-        for (var i = 0; i < Turns; i++)
+        var durations = new long[LocksPerRound];
+        var hold = await local.AcquireAsync("passed").ConfigureAwait(false);
+        for (var i = 0; i < LocksPerRound; i++)
         {
             // Start the clock only when the holder has been notified that the other node is waiting.
-            var wanted = new TaskCompletionSource();
-            await using var wanting = hold.Wanted.Register(wanted.SetResult).ConfigureAwait(false);
-            var next = (i % 2 == 0 ? there : here).AcquireAsync("passed");
-            await wanted.Task.ConfigureAwait(false);
+            var contended = new TaskCompletionSource();
+            await using var registration = hold.Wanted.Register(contended.SetResult).ConfigureAwait(false);
+            var next = (i % 2 == 0 ? remote : local).AcquireAsync("passed");
+            await contended.Task.ConfigureAwait(false);
             var began = Stopwatch.GetTimestamp();
             await hold.DisposeAsync().ConfigureAwait(false);
             hold = await next.ConfigureAwait(false);
-            took[i] = Stopwatch.GetElapsedTime(began).Ticks;
+            durations[i] = Stopwatch.GetElapsedTime(began).Ticks;
         }
 
         await hold.DisposeAsync().ConfigureAwait(false);
-        return took;
+        return durations;
     }
 
     private static void WritePage(RequestsRow[] rows, string recovery, TextWriter page)

@@ -7,8 +7,8 @@ namespace Ocf.Cli;
 /// <summary>Runs <c>ocf</c> pinned to one processor core, which the measuring client leaves free.</summary>
 internal sealed class PinnedProcess : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly Process _process;
 
@@ -18,21 +18,21 @@ internal sealed class PinnedProcess : IDisposable
     {
         var core = (Environment.ProcessorCount - 1).ToString(CultureInfo.InvariantCulture);
         _process = Process.Start(new ProcessStartInfo(
-            Real.Launch.Find("taskset"), ["-c", core, InstalledPrograms.Node, .. arguments])
+            Real.Launch.FindExecutable("taskset"), ["-c", core, InstalledPrograms.Node, .. arguments])
         {
             RedirectStandardError = true,
             // Use the same size of GC generation 0 as './ocf node run' does.
             Environment = { ["DOTNET_GCgen0size"] = "1000000" },
         }) ?? throw new CommandFailure(ExitCode.Unavailable, "'taskset' does not start; install util-linux");
-        var received = "";
-        _process.ErrorDataReceived += (_, line) => received = line.Data ?? received;
+        var lastErrorLine = "";
+        _process.ErrorDataReceived += (_, line) => lastErrorLine = line.Data ?? lastErrorLine;
         _process.BeginErrorReadLine();
         var clock = Stopwatch.StartNew();
         while (!File.Exists(socket))
         {
-            if (_process.HasExited || clock.Elapsed > Timeout)
-                throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {received}");
-            Thread.Sleep(Pause);
+            if (_process.HasExited || clock.Elapsed > StartTimeout)
+                throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {lastErrorLine}");
+            Thread.Sleep(PollInterval);
         }
     }
 

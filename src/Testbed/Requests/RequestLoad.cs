@@ -9,11 +9,11 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class RequestLoad : IDisposable
 {
-    private const int MostBytes = 4096;
+    private const int BufferSize = 4096;
 
     private readonly byte[] _request;
-    private readonly byte[] _answer;
-    private readonly byte[] _heard = new byte[MostBytes];
+    private readonly byte[] _expectedAnswer;
+    private readonly byte[] _buffer = new byte[BufferSize];
     private readonly Socket[] _clients;
 
     public RequestLoad(string path, int clients, byte[] request)
@@ -22,8 +22,8 @@ internal sealed class RequestLoad : IDisposable
         _clients = [.. Enumerable.Range(0, clients).Select(_ => Connect(path))];
         // The state does not change, so every answer is like the first one.
         _clients[0].Send(request);
-        var answerLength = _clients[0].Receive(_heard);
-        _answer = _heard[..answerLength];
+        var answerLength = _clients[0].Receive(_buffer);
+        _expectedAnswer = _buffer[..answerLength];
     }
 
     public void Dispose()
@@ -36,43 +36,43 @@ internal sealed class RequestLoad : IDisposable
     /// If no client is free, a request waits, and its latency counts from when it was due.
     /// </summary>
     /// <param name="gap">If zero, each client sends again as soon as it has its answer.</param>
-    public long[] Measure(int questions, TimeSpan gap)
+    public long[] Measure(int requestCount, TimeSpan gap)
     {
-        var took = new long[questions];
-        var free = new Queue<Socket>(_clients);
-        var asking = new List<(Socket Client, long Due)>();
+        var latencies = new long[requestCount];
+        var idleClients = new Queue<Socket>(_clients);
+        var inFlight = new List<(Socket Client, long Due)>();
         var start = Stopwatch.GetTimestamp();
-        var ticks = (long)(gap.TotalSeconds * Stopwatch.Frequency);
-        var asked = 0;
+        var gapTicks = (long)(gap.TotalSeconds * Stopwatch.Frequency);
+        var sent = 0;
         var answered = 0;
-        while (answered < questions)
+        while (answered < requestCount)
         {
             var now = Stopwatch.GetTimestamp();
-            var due = ticks == 0 ? now : start + asked * ticks;
-            if (asked < questions && now >= due && free.TryDequeue(out var client))
+            var due = gapTicks == 0 ? now : start + sent * gapTicks;
+            if (sent < requestCount && now >= due && idleClients.TryDequeue(out var client))
             {
                 client.Send(_request);
-                asking.Add((client, due));
-                asked++;
+                inFlight.Add((client, due));
+                sent++;
             }
 
-            for (var i = asking.Count - 1; i >= 0; i--)
+            for (var i = inFlight.Count - 1; i >= 0; i--)
             {
-                if (asking[i].Client.Available < _answer.Length) continue;
-                took[answered++] = Stopwatch.GetElapsedTime(asking[i].Due).Ticks;
-                Receive(asking[i].Client);
-                free.Enqueue(asking[i].Client);
-                asking.RemoveAt(i);
+                if (inFlight[i].Client.Available < _expectedAnswer.Length) continue;
+                latencies[answered++] = Stopwatch.GetElapsedTime(inFlight[i].Due).Ticks;
+                ReceiveAndVerify(inFlight[i].Client);
+                idleClients.Enqueue(inFlight[i].Client);
+                inFlight.RemoveAt(i);
             }
         }
 
-        return took;
+        return latencies;
     }
 
-    private void Receive(Socket client)
+    private void ReceiveAndVerify(Socket client)
     {
-        var length = client.Receive(_heard);
-        if (!_heard.AsSpan(0, length).SequenceEqual(_answer))
+        var length = client.Receive(_buffer);
+        if (!_buffer.AsSpan(0, length).SequenceEqual(_expectedAnswer))
             throw new CommandFailure(ExitCode.ClaimFailed, "an answer differs from the first one");
     }
 

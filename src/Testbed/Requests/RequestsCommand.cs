@@ -9,15 +9,15 @@ namespace Ocf.Cli;
 /// <summary><c>ocf real requests</c>: measures how fast a node answers its local clients.</summary>
 internal static class RequestsCommand
 {
-    private const int Clients = 100;
-    private const int Rate = 10_000;
-    private const int Bytes = 64;
+    private const int ClientCount = 100;
+    private const int RequestsPerSecond = 10_000;
+    private const int RequestBytes = 64;
 
     /// <summary>The number of requests in one round, which lasts half a second.</summary>
-    private const int Questions = Rate / 2;
+    private const int RequestsPerRound = RequestsPerSecond / 2;
 
-    private const int WarmRounds = 10;
-    private const string Value = "100";
+    private const int WarmUpRounds = 10;
+    private const string StoredValue = "100";
 
     public static Command Create(Terminal terminal)
     {
@@ -47,7 +47,7 @@ internal static class RequestsCommand
             RequestsReport.WriteTable(rows, terminal.Output);
             TextFile.Save(
                 Path.Combine(parsed.GetValue(folder) ?? ".", "requests.md"),
-                page => RequestsReport.WritePage(rows, Clients, Bytes, page));
+                page => RequestsReport.WritePage(rows, ClientCount, RequestBytes, page));
         });
         return command;
     }
@@ -57,27 +57,27 @@ internal static class RequestsCommand
         var folder = Directory.CreateTempSubdirectory("ocf-requests-");
         try
         {
-            string At(string name) => Path.Combine(folder.FullName, name);
-            var (request, key) = Question();
+            string PathOf(string name) => Path.Combine(folder.FullName, name);
+            var (request, key) = BuildRequest();
             var rows = new List<RequestsRow>();
-            using (new PinnedProcess(At("echo"), "real", "requests", "--echo", At("echo")))
-                rows.AddRange(Measure("a raw echo", At("echo"), request, rounds));
-            ClusterKey.Create(At("key"));
-            await File.WriteAllTextAsync(At("cluster.yaml"), """
+            using (new PinnedProcess(PathOf("echo"), "real", "requests", "--echo", PathOf("echo")))
+                rows.AddRange(Measure("a raw echo", PathOf("echo"), request, rounds));
+            ClusterKey.Create(PathOf("key"));
+            await File.WriteAllTextAsync(PathOf("cluster.yaml"), """
                 name: requests
                 key-file: key
                 nodes: {only: {address: 127.62.0.1}}
                 properties: {fencing-enabled: false}
                 """, stop);
-            string[] node =
+            string[] nodeArguments =
             [
-                "node", "run", "--config", At("cluster.yaml"), "--node", "only", "--data", At("data"),
-                "--socket", At("node"), "--no-realtime",
+                "node", "run", "--config", PathOf("cluster.yaml"), "--node", "only", "--data", PathOf("data"),
+                "--socket", PathOf("node"), "--no-realtime",
             ];
-            using (new PinnedProcess(At("node"), node))
+            using (new PinnedProcess(PathOf("node"), nodeArguments))
             {
-                await new Cluster(At("node")).State.SetAsync(key, Value, stop);
-                rows.AddRange(Measure("a node", At("node"), request, rounds));
+                await new Cluster(PathOf("node")).State.SetAsync(key, StoredValue, stop);
+                rows.AddRange(Measure("a node", PathOf("node"), request, rounds));
             }
 
             return rows;
@@ -90,25 +90,25 @@ internal static class RequestsCommand
 
     private static IEnumerable<RequestsRow> Measure(string name, string socket, byte[] request, int rounds)
     {
-        using var load = new RequestLoad(socket, Clients, request);
-        long[] AsFastAsItCan() => load.Measure(Questions, TimeSpan.Zero);
+        using var load = new RequestLoad(socket, ClientCount, request);
+        long[] MeasureUnthrottled() => load.Measure(RequestsPerRound, TimeSpan.Zero);
         // Warm up, because the runtime recompiles hot methods.
-        RequestsRow.Of(name, WarmRounds, AsFastAsItCan);
-        yield return RequestsRow.Of($"{name}, {Words.Number(Rate)} a second", rounds, () =>
-            load.Measure(Questions, TimeSpan.FromSeconds(1.0 / Rate)));
-        yield return RequestsRow.Of($"{name}, as fast as it can", rounds, AsFastAsItCan);
+        RequestsRow.Measure(name, WarmUpRounds, MeasureUnthrottled);
+        yield return RequestsRow.Measure($"{name}, {HumanFormat.Number(RequestsPerSecond)} a second", rounds, () =>
+            load.Measure(RequestsPerRound, TimeSpan.FromSeconds(1.0 / RequestsPerSecond)));
+        yield return RequestsRow.Measure($"{name}, as fast as it can", rounds, MeasureUnthrottled);
     }
 
     /// <summary>
     /// Builds a request that reads one entry from the node's local copy of the replicated state. The key is lengthened
-    /// until the request has at least <see cref="Bytes"/> bytes.
+    /// until the request has at least <see cref="RequestBytes"/> bytes.
     /// </summary>
-    private static (byte[] Request, string Key) Question()
+    private static (byte[] Request, string Key) BuildRequest()
     {
         for (var key = "k"; ; key += "k")
         {
             var read = new ReadState(key, IsPrefix: false, IsNewest: false, IsWatch: false, After: 0);
-            if (ClientFrames.Encode(new ClientAsk(Call: 1, read)) is { Length: >= Bytes } request)
+            if (ClientFrames.Encode(new ClientAsk(Call: 1, read)) is { Length: >= RequestBytes } request)
                 return (request, key);
         }
     }

@@ -25,10 +25,10 @@ internal static class RequestsReport
         writer.WriteLine("|---|---|---|---|---|");
         foreach (var row in rows)
             writer.WriteLine(
-                $"| {row.Name} | {Words.Number(row.Rate)} | {Micro(row.Median)} | {Micro(row.Percentile99)} | " +
-                $"{Micro(row.Worst)} |");
+                $"| {row.Name} | {HumanFormat.Number(row.Rate)} | {FormatMicroseconds(row.Median)} | {FormatMicroseconds(row.Percentile99)} | " +
+                $"{FormatMicroseconds(row.Worst)} |");
     }
 
-    private static string Micro(TimeSpan span) =>
+    private static string FormatMicroseconds(TimeSpan span) =>
         span.TotalMicroseconds.ToString("F0", CultureInfo.InvariantCulture) + " us";
 }

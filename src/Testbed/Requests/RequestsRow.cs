@@ -14,21 +14,21 @@ internal sealed record RequestsRow(string Name, long Rate, TimeSpan Median, Time
 
     /// <summary>Runs a measurement for several rounds, and summarizes all its latencies.</summary>
     /// <param name="measure">Runs one round, and returns the latency of each request in ticks.</param>
-    public static RequestsRow Of(string name, int rounds, Func<long[]> measure)
+    public static RequestsRow Measure(string name, int rounds, Func<long[]> measure)
     {
-        var all = new List<long>();
+        var latencies = new List<long>();
         var clock = new Stopwatch();
         for (var round = 0; round < rounds; round++)
         {
             Thread.Sleep(Pause);
             clock.Start();
-            all.AddRange(measure());
+            latencies.AddRange(measure());
             clock.Stop();
         }
 
-        var rate = (long)(all.Count / clock.Elapsed.TotalSeconds);
-        long[] took = [.. all.Order()];
-        TimeSpan At(int percentile) => new(LimitJudge.Percentile(took, percentile));
-        return new RequestsRow(name, rate, At(50), At(99), At(100));
+        var rate = (long)(latencies.Count / clock.Elapsed.TotalSeconds);
+        long[] sorted = [.. latencies.Order()];
+        TimeSpan LatencyAt(int percentile) => new(LimitJudge.Percentile(sorted, percentile));
+        return new RequestsRow(name, rate, LatencyAt(50), LatencyAt(99), LatencyAt(100));
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 internal static class LastRun
 {
     /// <summary>Returns the report with the previous run's metrics added, where they exist.</summary>
-    public static RunReport Beside(RunReport report, string folder, TextWriter warnings) => report with
+    public static RunReport AttachMetrics(RunReport report, string folder, TextWriter warnings) => report with
     {
         Scenarios =
         [
@@ -25,14 +25,14 @@ internal static class LastRun
             using var stream = File.OpenRead(path);
             return MetricsCsv.Read(stream, testbed);
         }
-        catch (Exception none) when (none is FileNotFoundException or DirectoryNotFoundException)
+        catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             return null;
         }
-        catch (Exception fault) when (fault
+        catch (Exception exception) when (exception
             is IOException or UnauthorizedAccessException or FormatException or OverflowException or ArgumentException)
         {
-            warnings.WriteLine($"no figures of the last run beside these: {path}: {fault.Message}");
+            warnings.WriteLine($"no figures of the last run beside these: {path}: {exception.Message}");
             return null;
         }
     }

@@ -11,33 +11,33 @@ namespace Ocf.Cli;
 internal static class ResultsFolder
 {
     /// <summary>A file that every run writes. The run that creates it first owns the folder.</summary>
-    private const string FirstFile = "results.json";
+    private const string OwnershipFile = "results.json";
 
     private const int MaxFolderNameLength = 100;
 
-    private static readonly ResultFile[] OfBothWorlds =
+    private static readonly ResultFile[] CommonFiles =
     [
-        new(FirstFile, (results, stream) => JsonReport.Write(results.Run, stream)),
+        new(OwnershipFile, (results, stream) => JsonReport.Write(results.Run, stream)),
         new(JUnitDocument.FileName, (results, stream) => JUnitReport.Write(results.Run, stream)),
         new("results.sarif", (results, stream) => SarifReport.Write(results.Run, stream)),
         new("summary.md", (results, stream) => MarkdownReport.Write(results.Run, stream)),
         new("metrics.csv", (results, stream) => MetricsCsv.Write(results.Report.Metrics, stream)),
     ];
 
-    private static readonly ResultFile[] Simulated =
+    private static readonly ResultFile[] SimulatedRunFiles =
     [
-        .. OfBothWorlds,
+        .. CommonFiles,
         new("events.ndjson", EventLines.WriteSimulated) { CompressAbove = 10 << 20 },
         new("trace.shiviz.log", ShivizLog.Write),
-        new("failover.png", Plots.Failover) { NeedsFonts = true, IsEmpty = Plots.HasNoFailover },
-        new("availability.png", Plots.Availability) { NeedsFonts = true, IsEmpty = Plots.HasNoResource },
-        new("messages.png", Plots.Messages) { NeedsFonts = true },
+        new("failover.png", Plots.PlotFailover) { NeedsFonts = true, IsEmpty = Plots.HasNoFailover },
+        new("availability.png", Plots.PlotAvailability) { NeedsFonts = true, IsEmpty = Plots.HasNoResource },
+        new("messages.png", Plots.PlotMessageRates) { NeedsFonts = true },
         new("timeline.html", TimelineFile.Write),
         new("run.trace", (results, stream) => TraceWriter.Write(results.Trace, stream)),
         new("repro.txt", ReproText.Write),
     ];
 
-    private static readonly ResultFile[] Real = [.. OfBothWorlds, new("events.ndjson", EventLines.WriteReal)];
+    private static readonly ResultFile[] RealRunFiles = [.. CommonFiles, new("events.ndjson", EventLines.WriteReal)];
 
     /// <summary>Writes a results folder for each scenario.</summary>
     /// <param name="scenarios">The scenarios of the report, in the same order.</param>
@@ -47,8 +47,8 @@ internal static class ResultsFolder
     public static void Write(
         string folder, IReadOnlyList<Scenario> scenarios, RunReport report, TextWriter warnings, bool hasFonts)
     {
-        if (!hasFonts) warnings.WriteLine(Plots.NoFonts);
-        foreach (var scenario in report.Scenarios.Where(scenario => scenario.Metrics.IsCutShort))
+        if (!hasFonts) warnings.WriteLine(Plots.NoFontsWarning);
+        foreach (var scenario in report.Scenarios.Where(scenario => scenario.Metrics.IsTruncated))
             warnings.WriteLine($"{scenario.Name}: metrics.csv has the first million values, and no more");
         try
         {
@@ -56,59 +56,59 @@ internal static class ResultsFolder
             foreach (var (index, scenario) in report.Scenarios.Index())
                 Write(folder, new ScenarioResults(scenarios[index], report with { Scenarios = [scenario] }), hasFonts);
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write results to '{folder}': {fault.Message}");
+            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write results to '{folder}': {exception.Message}");
         }
     }
 
     private static void Write(string folder, ScenarioResults results, bool hasFonts)
     {
-        var home = Path.Combine(folder, results.Report.ResultName);
+        var scenarioFolder = Path.Combine(folder, results.Report.ResultName);
         var seeds = results.Report.Seeds.ToString().Replace("..", "-");
         var name = $"{results.Run.StartedAt.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}-{seeds}";
         if (name.Length > MaxFolderNameLength) name = name[..MaxFolderNameLength];
-        var place = CreateUnusedFolder(Path.Combine(home, name));
-        foreach (var file in results.Report.World == ScenarioReport.Simulated ? Simulated : Real)
+        var runFolder = CreateUnusedFolder(Path.Combine(scenarioFolder, name));
+        foreach (var file in results.Report.World == ScenarioReport.Simulated ? SimulatedRunFiles : RealRunFiles)
             if (hasFonts || !file.NeedsFonts)
-                file.WriteTo(place, results);
-        WriteHistories(place, results.Report.Histories);
-        Point(Path.Combine(home, "latest"), Path.GetFileName(place));
+                file.WriteTo(runFolder, results);
+        WriteHistories(runFolder, results.Report.Histories);
+        ReplaceSymbolicLink(Path.Combine(scenarioFolder, "latest"), Path.GetFileName(runFolder));
     }
 
     /// <summary>
     /// Creates a folder with a unique name, because two commands may start in the same second and must not overwrite
     /// each other's results.
     /// </summary>
-    private static string CreateUnusedFolder(string wanted)
+    private static string CreateUnusedFolder(string preferredPath)
     {
         for (var count = 1; ; count++)
         {
-            var place = count == 1 ? wanted : $"{wanted}~{count}";
-            var claim = Path.Combine(Directory.CreateDirectory(place).FullName, FirstFile);
+            var runFolder = count == 1 ? preferredPath : $"{preferredPath}~{count}";
+            var ownershipFile = Path.Combine(Directory.CreateDirectory(runFolder).FullName, OwnershipFile);
             try
             {
-                File.Open(claim, FileMode.CreateNew).Dispose();
-                return place;
+                File.Open(ownershipFile, FileMode.CreateNew).Dispose();
+                return runFolder;
             }
-            catch (IOException) when (File.Exists(claim))
+            catch (IOException) when (File.Exists(ownershipFile))
             {
                 // Another run has this folder.
             }
         }
     }
 
-    private static void WriteHistories(string place, IReadOnlyList<WorkloadHistory> histories)
+    private static void WriteHistories(string runFolder, IReadOnlyList<WorkloadHistory> histories)
     {
         foreach (var (workload, history) in histories)
         {
             var file = histories.Count == 1 ? "history.ndjson" : $"history-{workload}.ndjson";
-            using var lines = new StreamWriter(Path.Combine(place, file));
-            JepsenWriter.Write(history, lines);
+            using var writer = new StreamWriter(Path.Combine(runFolder, file));
+            JepsenWriter.Write(history, writer);
         }
     }
 
-    private static void Point(string link, string target)
+    private static void ReplaceSymbolicLink(string link, string target)
     {
         if (new FileInfo(link) is { LinkTarget: not null } or { Exists: true }) File.Delete(link);
         File.CreateSymbolicLink(link, target);

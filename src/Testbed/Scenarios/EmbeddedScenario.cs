@@ -6,9 +6,9 @@ namespace Ocf.Cli;
 internal static class EmbeddedScenario
 {
     /// <param name="name">The dotted path below <c>src/Testbed</c>, such as <c>Demo.demo.yaml</c>.</param>
-    public static Scenario Read(string name) => Parse(Text(name), name);
+    public static Scenario Read(string name) => Parse(ReadText(name), name);
 
-    public static string Text(string name)
+    public static string ReadText(string name)
     {
         var resource = $"Ocf.Cli.{name}";
         using var stream = typeof(EmbeddedScenario).Assembly.GetManifestResourceStream(resource);

@@ -7,7 +7,7 @@ internal static class ResultNames
     /// Returns a unique folder name for each scenario. A duplicate name, as in a copied file, becomes <c>NAME~2</c>,
     /// which is not a valid scenario name and so cannot collide.
     /// </summary>
-    public static IReadOnlyList<string> Of(IEnumerable<string> scenarioNames)
+    public static IReadOnlyList<string> MakeUnique(IEnumerable<string> scenarioNames)
     {
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
         var names = new List<string>();

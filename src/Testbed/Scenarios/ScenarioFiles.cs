@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// <summary>Finds and reads the scenario files that a command line names.</summary>
 internal static class ScenarioFiles
 {
-    public static Argument<string[]> Argument(string name, string description) => new(name)
+    public static Argument<string[]> CreateArgument(string name, string description) => new(name)
     {
         Description = description,
         Arity = ArgumentArity.OneOrMore,
@@ -19,7 +19,7 @@ internal static class ScenarioFiles
         var found = new List<string>();
         foreach (var name in names)
         {
-            if (Directory.Exists(name)) found.AddRange(Below(name));
+            if (Directory.Exists(name)) found.AddRange(FindInFolder(name));
             else if (File.Exists(name)) found.Add(name);
             else throw new CommandFailure(ExitCode.Usage, $"there is no file or folder '{name}'");
         }
@@ -31,25 +31,26 @@ internal static class ScenarioFiles
     public static IReadOnlyList<Scenario> Load(IEnumerable<string> names, Terminal terminal)
     {
         var scenarios = new List<Scenario>();
-        var bad = 0;
+        var invalidCount = 0;
         var results = Find(names).Select(path => (Path: Path.GetFullPath(path), Result: Read(path))).ToList();
         // A cluster file may be in the same folder as the scenarios that refer to it. Skip it: it is not a scenario.
         var clusterFiles = results.Select(each => each.Result.Value?.Naming?.ClusterFile).OfType<string>()
             .Select(Path.GetFullPath).ToHashSet();
         foreach (var (_, result) in results.Where(each => !clusterFiles.Contains(each.Path)))
         {
-            InputFiles.Show(result.Diagnostics, terminal);
-            if (result.Value is null) bad++;
+            InputFiles.PrintDiagnostics(result.Diagnostics, terminal);
+            if (result.Value is null) invalidCount++;
             else scenarios.Add(result.Value);
         }
 
-        if (bad == 0) return scenarios;
-        throw new CommandFailure(ExitCode.Usage, bad == 1 ? "a scenario has errors" : $"{bad} scenarios have errors");
+        if (invalidCount == 0) return scenarios;
+        throw new CommandFailure(
+            ExitCode.Usage, invalidCount == 1 ? "a scenario has errors" : $"{invalidCount} scenarios have errors");
     }
 
     public static ReadResult<Scenario> Read(string path) => ScenarioReader.Read(InputFiles.ReadBytes(path), path);
 
-    private static IEnumerable<string> Below(string folder)
+    private static IEnumerable<string> FindInFolder(string folder)
     {
         string[] files = [.. Directory.EnumerateFiles(folder, "*.yaml", SearchOption.AllDirectories)];
         if (files.Length == 0) throw new CommandFailure(ExitCode.Usage, $"there is no *.yaml below '{folder}'");
@@ -65,10 +66,10 @@ internal static class ScenarioFiles
         {
             var looksLikeOption = token.Value is ['-', _, ..];
             if (!looksLikeOption || File.Exists(token.Value)) continue;
-            var near = result.Parent is System.CommandLine.Parsing.CommandResult command
+            var suggestion = result.Parent is System.CommandLine.Parsing.CommandResult command
                 ? Spelling.NearestOption(command, token.Value)
                 : null;
-            var hint = near is null ? "" : $"; did you mean '{near}'?";
+            var hint = suggestion is null ? "" : $"; did you mean '{suggestion}'?";
             result.AddError($"there is no option '{token.Value}'{hint}");
         }
     }

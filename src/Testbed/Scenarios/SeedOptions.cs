@@ -11,7 +11,7 @@ internal static class SeedOptions
     /// <summary>The limit on seeds. Nobody would wait for more, so a larger number is probably a typo.</summary>
     private const ulong MaxSeeds = 1_000_000_000;
 
-    public static Option<SeedSet?> One() => new("--seed")
+    public static Option<SeedSet?> CreateSeedOption() => new("--seed")
     {
         Description = "Run with this seed only",
         HelpName = "N",
@@ -19,18 +19,20 @@ internal static class SeedOptions
             Read(result, text => ParseNumber(text) is { } seed ? [new SeedRange(seed, Count: 1)] : null),
     };
 
-    public static Option<SeedSet?> Many() => new("--seeds")
+    public static Option<SeedSet?> CreateSeedsOption() => new("--seeds")
     {
         Description = "Run with these seeds instead of the scenario's own",
         HelpName = "A..B",
         CustomParser = result => Read(result, text => ParseRanges(text)),
     };
 
-    public static void RefuseBoth(Command command, Option one, Option many) => command.Validators.Add(result =>
-    {
-        if (result.GetResult(one) is { Implicit: false } && result.GetResult(many) is { Implicit: false })
-            result.AddError("--seed and --seeds exclude each other");
-    });
+    public static void RefuseBoth(Command command, Option seedOption, Option seedsOption) =>
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(seedOption) is { Implicit: false }
+                && result.GetResult(seedsOption) is { Implicit: false })
+                result.AddError("--seed and --seeds exclude each other");
+        });
 
     /// <summary>
     /// Parses a comma-separated list of seeds and ranges. Returns null if it is invalid or has too many seeds.

@@ -11,7 +11,7 @@ internal static class CheckCommand
     /// <summary>
     /// How many of the valid operations before a violation are shown. More would not help to explain it.
     /// </summary>
-    private const int PrefixShown = 5;
+    private const int MaxPrefixShown = 5;
 
     private static readonly SequentialModelKind[] Models = [RegisterModel.Kind];
 
@@ -38,13 +38,13 @@ internal static class CheckCommand
     {
         try
         {
-            using var lines = new StreamReader(path);
-            var read = JepsenReader.Read(lines, path, model);
+            using var reader = new StreamReader(path);
+            var read = JepsenReader.Read(reader, path, model);
             return read.History ?? throw new CommandFailure(ExitCode.Usage, read.Error);
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.Usage, $"cannot read '{path}': {fault.Message}");
+            throw new CommandFailure(ExitCode.Usage, $"cannot read '{path}': {exception.Message}");
         }
     }
 
@@ -54,19 +54,19 @@ internal static class CheckCommand
         foreach (var finding in result.Findings)
         {
             if (finding.Explanation != "") terminal.Output.WriteLine(finding.Explanation);
-            var skipped = Math.Max(0, finding.Prefix.Count - PrefixShown);
+            var skipped = Math.Max(0, finding.Prefix.Count - MaxPrefixShown);
             foreach (var operation in finding.Prefix.Skip(skipped)) terminal.Output.WriteLine($"  after {operation}");
         }
 
-        var keys = Words.Count(result.Findings.Count, "key");
-        var size = $"{Words.Count(history.Operations.Count, "operation")} on {keys}";
+        var keys = HumanFormat.Count(result.Findings.Count, "key");
+        var size = $"{HumanFormat.Count(history.Operations.Count, "operation")} on {keys}";
         switch (result.Verdict)
         {
             case Verdict.Held:
-                terminal.Output.WriteLine($"{terminal.Good("linearizable")}: {size}");
+                terminal.Output.WriteLine($"{terminal.ColorSuccess("linearizable")}: {size}");
                 return ExitCode.Success;
             case Verdict.Failed:
-                terminal.Output.WriteLine($"{terminal.Bad("not linearizable")}: {size}");
+                terminal.Output.WriteLine($"{terminal.ColorFailure("not linearizable")}: {size}");
                 return ExitCode.ClaimFailed;
             default:
                 terminal.Output.WriteLine($"unknown: {size}, and the search has reached its bound");

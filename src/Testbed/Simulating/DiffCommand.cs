@@ -26,29 +26,29 @@ internal static class DiffCommand
         command.SetAction(parsed =>
         {
             var scenario = ScenarioFiles.Load([parsed.GetRequiredValue(file)], terminal)[0];
-            var left = parsed.GetValue(seed);
-            return Run(scenario, left, parsed.GetValue(other) ?? left, parsed.GetValue(twice), terminal);
+            var leftSeed = parsed.GetValue(seed);
+            return Run(scenario, leftSeed, parsed.GetValue(other) ?? leftSeed, parsed.GetValue(twice), terminal);
         });
         return command;
     }
 
-    private static int Run(Scenario scenario, ulong left, ulong right, bool twice, Terminal terminal)
+    private static int Run(Scenario scenario, ulong leftSeed, ulong rightSeed, bool twice, Terminal terminal)
     {
         var difference = TraceDiff.Find(
-            window => ScenarioRunner.Run(scenario, left, RunOptions.Default with { Window = window }),
-            window => ScenarioRunner.Run(scenario, right, RunOptions.Default with { Window = window }));
+            window => ScenarioRunner.Run(scenario, leftSeed, RunOptions.Default with { Window = window }),
+            window => ScenarioRunner.Run(scenario, rightSeed, RunOptions.Default with { Window = window }));
         if (difference is null)
         {
-            var hash = SimulatedRun.Hash(ScenarioRunner.Run(scenario, left).TraceHash);
+            var hash = SimulatedRun.FormatHash(ScenarioRunner.Run(scenario, leftSeed).TraceHash);
             terminal.Output.WriteLine($"the same run, trace hash {hash}");
             return ExitCode.Success;
         }
 
-        terminal.Output.WriteLine($"the first {Words.Number(difference.Entry)} events are the same; then");
-        terminal.Output.WriteLine($"  seed {left}: {OrEnd(difference.Left)}");
-        terminal.Output.WriteLine($"  seed {right}: {OrEnd(difference.Right)}");
+        terminal.Output.WriteLine($"the first {HumanFormat.Number(difference.Entry)} events are the same; then");
+        terminal.Output.WriteLine($"  seed {leftSeed}: {DescribeEvent(difference.Left)}");
+        terminal.Output.WriteLine($"  seed {rightSeed}: {DescribeEvent(difference.Right)}");
         return twice ? ExitCode.Nondeterministic : ExitCode.Success;
     }
 
-    private static string OrEnd(string line) => line == "" ? "(the run has ended)" : line;
+    private static string DescribeEvent(string line) => line == "" ? "(the run has ended)" : line;
 }

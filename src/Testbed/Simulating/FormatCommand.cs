@@ -8,7 +8,7 @@ internal static class FormatCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
+        var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
         var check = new Option<bool>("--check")
         {
             Description = "Write nothing; end with 1 if a file is laid out otherwise",
@@ -22,7 +22,7 @@ internal static class FormatCommand
         return command;
     }
 
-    private static int Run(IReadOnlyList<string> paths, bool check, Terminal terminal)
+    private static int Run(IReadOnlyList<string> paths, bool checkOnly, Terminal terminal)
     {
         // Read all files before writing any, so that an error in one leaves all unchanged.
         var changes = new List<(string Path, string Text)>();
@@ -33,21 +33,23 @@ internal static class FormatCommand
                 ?? throw new CommandFailure(
                     ExitCode.Usage,
                     $"{scenario.FileName}: it cannot be laid out without changing what it says; nothing was written");
-            if (!IsAsWritten(scenario.FileName, text)) changes.Add((scenario.FileName, text));
+            if (!HasContent(scenario.FileName, text)) changes.Add((scenario.FileName, text));
         }
 
         foreach (var (path, text) in changes)
         {
-            if (!check) Write(path, text);
-            terminal.Output.WriteLine($"{path}: {(check ? terminal.Bad("is laid out otherwise") : "laid out")}");
+            if (!checkOnly) Write(path, text);
+            terminal.Output
+                .WriteLine($"{path}: {(checkOnly ? terminal.ColorFailure("is laid out otherwise") : "laid out")}");
         }
 
-        var others = check ? "not" : "changed";
-        terminal.Output.WriteLine($"{scenarios.Count - changes.Count} as they should be, {changes.Count} {others}");
-        return check && changes.Count > 0 ? ExitCode.ClaimFailed : ExitCode.Success;
+        var changedLabel = checkOnly ? "not" : "changed";
+        terminal.Output
+            .WriteLine($"{scenarios.Count - changes.Count} as they should be, {changes.Count} {changedLabel}");
+        return checkOnly && changes.Count > 0 ? ExitCode.ClaimFailed : ExitCode.Success;
     }
 
-    private static bool IsAsWritten(string path, string text) =>
+    private static bool HasContent(string path, string text) =>
         File.ReadAllBytes(path).AsSpan().SequenceEqual(System.Text.Encoding.UTF8.GetBytes(text));
 
     /// <summary>
@@ -56,6 +58,6 @@ internal static class FormatCommand
     private static void Write(string path, string text)
     {
         var target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
-        WholeFile.Write(target, stream => stream.Write(System.Text.Encoding.UTF8.GetBytes(text)));
+        AtomicOutputFile.Write(target, stream => stream.Write(System.Text.Encoding.UTF8.GetBytes(text)));
     }
 }

@@ -11,7 +11,7 @@ internal static class GenerateCommand
     public static Command Create(Terminal terminal)
     {
         var file = new Argument<string>("FILE") { Description = "A scenario whose cluster is 'drawn'" };
-        var seed = SeedOptions.One();
+        var seed = SeedOptions.CreateSeedOption();
         seed.Description = "The seed of the run";
         seed.Required = true;
         var command = new Command("generate", "Print the scenario that a seed generates") { file, seed };

@@ -11,10 +11,10 @@ internal static class RunCommand
 
     public static Command Create(Terminal terminal)
     {
-        var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
-        var seed = SeedOptions.One();
-        var seeds = SeedOptions.Many();
-        var jobs = NumberOption.Jobs();
+        var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
+        var seed = SeedOptions.CreateSeedOption();
+        var seeds = SeedOptions.CreateSeedsOption();
+        var jobs = NumberOption.CreateJobsOption();
         var coverage = new Option<bool>("--coverage")
         {
             Description = "Also list the faults and states reached, and the features that never met",
@@ -35,22 +35,23 @@ internal static class RunCommand
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
-            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
+            var chosenSeeds = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
             var folder = parsed.GetValue(results);
-            var trace = parsed.GetValue(record);
-            if (trace is not null) RefuseMany(scenarios, asked);
-            var how = new SimulatedSeeds(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
-            if (trace is not null && how.KeepsGoing)
+            var tracePath = parsed.GetValue(record);
+            if (tracePath is not null) RequireSingleRun(scenarios, chosenSeeds);
+            var runner = new SimulatedSeeds(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
+            if (tracePath is not null && runner.KeepsGoing)
                 throw new CommandFailure(ExitCode.Usage, $"a trace ends with the first failure: leave out {KeepGoing}");
-            var report = Run(scenarios, asked, how, terminal, stop);
-            if (parsed.GetValue(strict)) report = report.Strictly();
+            var report = Run(scenarios, chosenSeeds, runner, terminal, stop);
+            if (parsed.GetValue(strict)) report = report.ApplyStrictMode();
             if (folder is not null)
             {
-                report = LastRun.Beside(report, folder, terminal.Error);
+                report = LastRun.AttachMetrics(report, folder, terminal.Error);
                 ResultsFolder.Write(folder, scenarios, report, terminal.Error, BenchPlot.HasFonts);
             }
 
-            if (trace is not null) TraceFiles.Record(trace, scenarios[0], report.Scenarios[0].ShownSeed, terminal);
+            if (tracePath is not null)
+                TraceFiles.Record(tracePath, scenarios[0], report.Scenarios[0].ShownSeed, terminal);
             RunOutput.Write(report, parsed.GetValue(format), terminal);
             if (parsed.GetValue(coverage) && parsed.GetValue(format) != "json")
                 CoverageTable.Write(report, terminal.Output);
@@ -59,26 +60,26 @@ internal static class RunCommand
         return command;
     }
 
-    private static void RefuseMany(IReadOnlyList<Scenario> scenarios, SeedSet? asked)
+    private static void RequireSingleRun(IReadOnlyList<Scenario> scenarios, SeedSet? chosenSeeds)
     {
-        if (scenarios.Count == 1 && (asked ?? scenarios[0].Seeds).Count == 1) return;
+        if (scenarios.Count == 1 && (chosenSeeds ?? scenarios[0].Seeds).Count == 1) return;
         throw new CommandFailure(ExitCode.Usage, "--record writes down one run: name one scenario and one --seed");
     }
 
     private static RunReport Run(
-        IReadOnlyList<Scenario> scenarios, SeedSet? asked, SimulatedSeeds how, Terminal terminal,
+        IReadOnlyList<Scenario> scenarios, SeedSet? chosenSeeds, SimulatedSeeds runner, Terminal terminal,
         CancellationToken stop)
     {
         var startedAt = DateTimeOffset.UtcNow;
         var clock = Stopwatch.StartNew();
-        var total = scenarios.Sum(scenario => (long)(asked ?? scenario.Seeds).Count);
+        var totalRuns = scenarios.Sum(scenario => (long)(chosenSeeds ?? scenario.Seeds).Count);
         var reports = new List<ScenarioReport>();
-        using (var progress = new ProgressLine(terminal, total))
+        using (var progress = new ProgressLine(terminal, totalRuns))
         {
-            var resultNames = ResultNames.Of(scenarios.Select(each => each.Name));
+            var resultNames = ResultNames.MakeUnique(scenarios.Select(each => each.Name));
             foreach (var (scenario, name) in scenarios.Zip(resultNames))
             {
-                var report = how.Run(scenario, asked ?? scenario.Seeds, progress, stop);
+                var report = runner.Run(scenario, chosenSeeds ?? scenario.Seeds, progress, stop);
                 reports.Add(report with { ResultName = name });
             }
         }

@@ -11,15 +11,15 @@ internal static class SchemaCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var of = new Argument<string>("OF")
+        var subject = new Argument<string>("OF")
         {
             Description = "scenario for scenario files, for editors; reference for a page that explains every key of"
                 + " them; results for what '-o json' writes; cluster for cluster.yaml",
             DefaultValueFactory = _ => "scenario",
         };
-        of.AcceptOnlyFromAmong("scenario", "reference", "results", "cluster");
-        var command = new Command("schema", "Print a JSON schema, or the page that explains every key") { of };
-        command.SetAction(parsed => terminal.Output.Write(parsed.GetValue(of) switch
+        subject.AcceptOnlyFromAmong("scenario", "reference", "results", "cluster");
+        var command = new Command("schema", "Print a JSON schema, or the page that explains every key") { subject };
+        command.SetAction(parsed => terminal.Output.Write(parsed.GetValue(subject) switch
         {
             "results" => ResultsSchema.Text,
             "cluster" => ClusterFileSchema.Text,

@@ -14,7 +14,7 @@ internal static class ShrinkCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var (file, seed) = TraceFiles.OneRun();
+        var (file, seed) = TraceFiles.CreateRunArguments();
         var target = new Option<string?>("--out")
         {
             Description = "Where to write the small scenario (default: standard output)", HelpName = "FILE",
@@ -26,22 +26,22 @@ internal static class ShrinkCommand
         {
             file, seed, target, seconds, runs,
         };
-        var search = SearchOptions.AddTo(command);
+        var search = SearchOptions.AddOptionsTo(command);
         command.SetAction((parsed, stop) =>
         {
-            var run = Find(parsed.GetRequiredValue(file), parsed.GetValue(seed), search(parsed), terminal);
+            var run = LoadRun(parsed.GetRequiredValue(file), parsed.GetValue(seed), search(parsed), terminal);
             var clock = Stopwatch.StartNew();
             var timeout = TimeSpan.FromSeconds(parsed.GetValue(seconds));
             using var progress = new ProgressLine(terminal, parsed.GetValue(runs));
-            var done = 0;
+            var reportedRuns = 0;
             var budget = new ShrinkBudget
             {
                 Runs = parsed.GetValue(runs),
                 IsTimeUp = () => clock.Elapsed >= timeout || stop.IsCancellationRequested,
-                Progress = now =>
+                Progress = status =>
                 {
-                    progress.Advance($"runs, {Words.Count(now.Steps, "step")}", now.Runs - done);
-                    done = now.Runs;
+                    progress.Advance($"runs, {HumanFormat.Count(status.Steps, "step")}", status.Runs - reportedRuns);
+                    reportedRuns = status.Runs;
                 },
             };
             return Task.FromResult(Run(run, budget, parsed.GetValue(target), terminal));
@@ -50,31 +50,32 @@ internal static class ShrinkCommand
     }
 
     /// <summary>Loads the run to shrink, either from a trace file or from a scenario file and a seed.</summary>
-    private static FoundRun Find(string path, ulong? seed, SearchOptions search, Terminal terminal)
+    private static FoundRun LoadRun(string path, ulong? seed, SearchOptions search, Terminal terminal)
     {
         if (!TraceFiles.IsTrace(path))
-            return new FoundRun(ScenarioFiles.Load([path], terminal)[0], TraceFiles.SeedOf(path, seed), search);
+            return new FoundRun(ScenarioFiles.Load([path], terminal)[0], TraceFiles.RequireSeed(path, seed), search);
         var trace = TraceFiles.Read(path, seed);
         if (search != SearchOptions.Default)
             throw new CommandFailure(ExitCode.Usage, $"'{path}' tells how it was searched for: leave out the search");
         try
         {
-            var recorded = SearchOptions.Read(trace.Search);
-            var scenario = new TraceReplay(path, trace, terminal).Check(out _);
+            var recorded = SearchOptions.Parse(trace.Search);
+            var scenario = new TraceReplay(path, trace, terminal).Verify(out _);
             return new FoundRun(scenario, trace.Seed, recorded);
         }
-        catch (FormatException fault)
+        catch (FormatException exception)
         {
             throw new CommandFailure(
-                ExitCode.Usage, $"{path}: it was found by '{trace.Search}', which is no search here: {fault.Message}");
+                ExitCode.Usage,
+                $"{path}: it was found by '{trace.Search}', which is no search here: {exception.Message}");
         }
     }
 
     private static int Run(FoundRun run, ShrinkBudget budget, string? target, Terminal terminal)
     {
         var (scenario, seed, search) = run;
-        var searched = search.IsRandom ? null : new ShrinkSearch(search.For, $"{search}");
-        if (Shrinker.Shrink(scenario, seed, RunOptions.Default, budget, searched) is not { } result)
+        var shrinkSearch = search.IsRandom ? null : new ShrinkSearch(search.CreateStrategy, $"{search}");
+        if (Shrinker.Shrink(scenario, seed, RunOptions.Default, budget, shrinkSearch) is not { } result)
         {
             terminal.Error.WriteLine(
                 $"ocf: seed {seed} of {scenario.FileName} breaks nothing, so there is nothing to shrink; "
@@ -87,18 +88,19 @@ internal static class ShrinkCommand
         if (target is null) terminal.Output.Write(result.Text);
         else Write(target, result.Text);
         // If the scenario went to standard output, keep the summary out of it.
-        var say = target is null ? terminal.Error : terminal.Output;
-        say.WriteLine($"seed {seed} breaks {result.Failure.Id}: {result.Failure.Explanation}");
-        say.WriteLine($"  before: {Size(result.Before)}");
-        say.WriteLine($"  after:  {Size(result.After)}");
-        say.WriteLine(
+        var summary = target is null ? terminal.Error : terminal.Output;
+        summary.WriteLine($"seed {seed} breaks {result.Failure.Id}: {result.Failure.Explanation}");
+        summary.WriteLine($"  before: {FormatSize(result.Before)}");
+        summary.WriteLine($"  after:  {FormatSize(result.After)}");
+        summary.WriteLine(
             result.IsMinimal
-                ? $"  {Words.Count(result.Runs, "run")}; nothing more can be taken out"
-                : $"  {Words.Count(result.Runs, "run")}; the bound was reached, more time may make it smaller");
-        if (result.NeedsSearch) say.WriteLine("  only in an order that the search makes: in the usual one it holds");
+                ? $"  {HumanFormat.Count(result.Runs, "run")}; nothing more can be taken out"
+                : $"  {HumanFormat.Count(result.Runs, "run")}; the bound was reached, more time may make it smaller");
+        if (result.NeedsSearch)
+            summary.WriteLine("  only in an order that the search makes: in the usual one it holds");
         if (target is not null)
-            say.WriteLine(result.NeedsSearch
-                ? $"  {search.Repeat(target, result.Seed)}"
+            summary.WriteLine(result.NeedsSearch
+                ? $"  {search.GetReproduceCommand(target, result.Seed)}"
                 : $"  {CommandText.Program} sim run {CommandText.Quoted(target)}");
         return ExitCode.Success;
     }
@@ -109,15 +111,15 @@ internal static class ShrinkCommand
         {
             File.WriteAllText(target, text);
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{target}': {fault.Message}");
+            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{target}': {exception.Message}");
         }
     }
 
-    private static string Size(ShrinkSize size) =>
-        $"{Words.Count(size.Faults, "fault")}, {Words.Count(size.Nodes, "node")}, "
-        + $"{Words.Count(size.Resources, "resource")}, {size.VirtualTime.TotalSeconds:0.#} s of virtual time";
+    private static string FormatSize(ShrinkSize size) =>
+        $"{HumanFormat.Count(size.Faults, "fault")}, {HumanFormat.Count(size.Nodes, "node")}, "
+        + $"{HumanFormat.Count(size.Resources, "resource")}, {size.VirtualTime.TotalSeconds:0.#} s of virtual time";
 
     /// <summary>The run to shrink, with the search that found it.</summary>
     private sealed record FoundRun(Scenario Scenario, ulong Seed, SearchOptions Search);

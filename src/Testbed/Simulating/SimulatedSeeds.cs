@@ -6,9 +6,9 @@ namespace Ocf.Cli;
 
 /// <summary>Runs a scenario in the simulator with many seeds, and builds its report.</summary>
 /// <param name="Jobs">The number of runs that execute in parallel.</param>
-/// <param name="Measures">Whether the report must include every measured value.</param>
+/// <param name="CollectsMetrics">Whether the report must include every measured value.</param>
 /// <param name="KeepsGoing">Whether a run continues after a claim has failed.</param>
-internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing = false)
+internal sealed record SimulatedSeeds(int Jobs, bool CollectsMetrics, bool KeepsGoing = false)
 {
     private RunOptions Options => RunOptions.Default with { StopAtBrokenClaim = !KeepsGoing };
 
@@ -28,25 +28,25 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
             Jobs,
             run =>
             {
-                builder.Add(SimulatedRun.Outcome(scenario, run));
+                builder.Add(SimulatedRun.ToOutcome(scenario, run));
                 if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
-                if (Measures || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
+                if (CollectsMetrics || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
                 groups.Add(run);
                 if (scenario.Outcome != Outcome.Pass || FailureGroups.Headline(run) is not { } line) return;
                 Interlocked.Increment(ref failed);
                 progress.NoteFailure($"{scenario.Name}, {line}");
             },
-            () => progress.Advance($"{scenario.Name}, {Words.Number(Interlocked.Read(ref failed))} failed"),
+            () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failed))} failed"),
             stop);
-        var difference = sweep.First is { } first ? Difference(scenario, first) : "";
+        var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
-        var shown = Shown(sweep, firstFailed);
+        var shownSeed = ChooseShownSeed(sweep, firstFailed);
         report = report with
         {
-            ShownSeed = shown,
-            Story = shown == report.ShownSeed
+            ShownSeed = shownSeed,
+            Story = shownSeed == report.ShownSeed
                 ? report.Story
-                : SimulatedRun.Outcome(scenario, ScenarioRunner.Run(scenario, shown, Options)).Story,
+                : SimulatedRun.ToOutcome(scenario, ScenarioRunner.Run(scenario, shownSeed, Options)).Story,
             Metrics = metrics,
             Groups = groups,
             Options = Options,
@@ -59,7 +59,7 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
     /// Chooses the seed of the run that best shows what is wrong. Prefers a bug in Ocf, then a failed claim, then the
     /// worst run of a failed limit, then any other run that did not hold, and finally the first run.
     /// </summary>
-    private static ulong Shown(SweepResult sweep, ulong? firstFailed) =>
+    private static ulong ChooseShownSeed(SweepResult sweep, ulong? firstFailed) =>
         sweep.Bug?.Seed
         ?? firstFailed
         ?? sweep.Limits.FirstOrDefault(limit => limit.Verdict == Verdict.Failed)?.WorstSeed
@@ -70,13 +70,13 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
     /// Checks determinism (D1) by repeating the first seed: the same build, scenario and seed must give the same run.
     /// Returns a description of the difference, or an empty string.
     /// </summary>
-    private string Difference(Scenario scenario, RunResult first)
+    private string CheckDeterminism(Scenario scenario, RunResult first)
     {
-        var again = ScenarioRunner.Run(scenario, first.Seed, Options);
-        if (again.TraceHash == first.TraceHash) return "";
+        var repeated = ScenarioRunner.Run(scenario, first.Seed, Options);
+        if (repeated.TraceHash == first.TraceHash) return "";
         var file = CommandText.Quoted(scenario.FileName);
         var diff = $"{CommandText.Program} sim diff {file} --seed {first.Seed} --twice";
-        return $"seed {first.Seed} gave two different runs, {SimulatedRun.Hash(first.TraceHash)} and " +
-            $"{SimulatedRun.Hash(again.TraceHash)}: {diff}";
+        return $"seed {first.Seed} gave two different runs, {SimulatedRun.FormatHash(first.TraceHash)} and " +
+            $"{SimulatedRun.FormatHash(repeated.TraceHash)}: {diff}";
     }
 }

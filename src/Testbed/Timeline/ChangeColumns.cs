@@ -12,29 +12,32 @@ internal static class ChangeColumns
     public static void Write(Stream stream, TimelineRun run, EventColumns columns)
     {
         var texts = new TextTable();
-        var places = new List<long>();
-        var lines = new List<long>();
+        var eventIndexes = new List<long>();
+        var lineIndexes = new List<long>();
         foreach (var (number, change) in run.Recording.Changes)
         {
-            if (columns.PlaceOf(number) is not { } place) continue;
-            places.Add(place);
-            var own = run.Recording.Events[(int)number - 1].Node is not null;
-            lines.Add(texts.Place(Line(change, own)));
+            if (columns.IndexOnPage(number) is not { } eventIndex) continue;
+            eventIndexes.Add(eventIndex);
+            var isNodeEvent = run.Recording.Events[(int)number - 1].Node is not null;
+            lineIndexes.Add(texts.GetOrAdd(FormatChange(change, isNodeEvent)));
         }
 
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
         // For each change, "e" is the delta-encoded index of its event, and "l" is the index of its line in "texts".
-        EventColumns.Column(json, "e", places.Select((place, i) => place - (i == 0 ? 0 : places[i - 1])));
-        EventColumns.Column(json, "l", lines);
+        EventColumns.WriteColumn(
+            json, "e", eventIndexes.Select((eventIndex, i) => eventIndex - (i == 0 ? 0 : eventIndexes[i - 1])));
+        EventColumns.WriteColumn(json, "l", lineIndexes);
         texts.Write(json, "texts");
         json.WriteEndObject();
     }
 
-    /// <param name="isOwn">Whether the event belongs to a node. If not, the line names the node that changed.</param>
-    private static string Line(StateChange change, bool isOwn)
+    /// <param name="isNodeEvent">
+    /// Whether the event belongs to a node. If not, the line names the node that changed.
+    /// </param>
+    private static string FormatChange(StateChange change, bool isNodeEvent)
     {
-        var nodePrefix = isOwn ? "" : change.Node + " ";
+        var nodePrefix = isNodeEvent ? "" : change.Node + " ";
         return $"{nodePrefix}{change.Section} {change.Name}: {change.Before ?? "(none)"} → "
             + $"{change.After ?? "(none)"}";
     }

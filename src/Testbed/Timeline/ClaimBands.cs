@@ -11,54 +11,57 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ClaimBands
 {
-    public static IEnumerable<BandRow> Of(TimelineRun run)
+    public static IEnumerable<BandRow> Build(TimelineRun run)
     {
         foreach (var result in run.Result.Claims)
         {
             if (result.Claim.Kind == ClaimKind.Sometimes) continue;
-            var title = $"{Word(result.Claim.Kind)} {result.Claim.Id}";
-            var broken = result.Verdict == Verdict.Failed ? result.At.Ticks : -1;
-            var text = ClaimText.Of(result.Claim);
+            var title = $"{ToKeyword(result.Claim.Kind)} {result.Claim.Id}";
+            var brokenAt = result.Verdict == Verdict.Failed ? result.At.Ticks : -1;
+            var text = ClaimText.Format(result.Claim);
             var bands = result.Verdict == Verdict.Undecided
-                ? Windows(result.Claim, run).Select(window => Undecided(window, $"{title}: {text}"))
-                : Windows(result.Claim, run).SelectMany(window => Judged(window, title, text, broken, run));
+                ? GetWindows(result.Claim, run).Select(window => UndecidedBand(window, $"{title}: {text}"))
+                : GetWindows(result.Claim, run).SelectMany(window => JudgedBands(window, title, text, brokenAt, run));
             yield return new BandRow("claims", "claim", title, [.. bands]);
         }
 
-        foreach (var one in run.Result.Promises)
+        foreach (var invariant in run.Result.Promises)
         {
-            if (one.Pending is { } pending)
-                yield return new BandRow("claims", "claim", one.Promise.Id, [Undecided((0, run.End), pending)]);
-            if (one.Violation is not { } violation) continue;
-            var bands = Judged((0, run.End), one.Promise.Id, one.Promise.Sentence, violation.At.Ticks, run);
-            yield return new BandRow("claims", "claim", one.Promise.Id, [.. bands]);
+            if (invariant.Pending is { } pending)
+                yield return new BandRow(
+                    "claims", "claim", invariant.Promise.Id, [UndecidedBand((0, run.End), pending)]);
+            if (invariant.Violation is not { } violation) continue;
+            var bands =
+                JudgedBands((0, run.End), invariant.Promise.Id, invariant.Promise.Sentence, violation.At.Ticks, run);
+            yield return new BandRow("claims", "claim", invariant.Promise.Id, [.. bands]);
         }
 
-        var held = run.Result.Promises.Where(one => one is { Violation: null, Pending: null })
-            .Select(one => one.Promise.Id).ToArray();
+        var held = run.Result.Promises.Where(invariant => invariant is { Violation: null, Pending: null })
+            .Select(invariant => invariant.Promise.Id).ToArray();
         if (held.Length == 0) yield break;
         var names = string.Join(", ", held);
         yield return new BandRow(
             "claims", "claim", "standard invariants", [new Band(From: 0, run.End, "claim-held", $"{names} held")]);
     }
 
-    private static Band Undecided((long From, long Until) window, string text) =>
+    private static Band UndecidedBand((long From, long Until) window, string text) =>
         new(window.From, window.Until, "claim-open", $"undecided: {text}");
 
     /// <summary>Builds the bands of one window, which turn from held to broken if the claim broke within it.</summary>
-    /// <param name="broken">The time in ticks at which the claim broke, or -1 if it held.</param>
-    private static IEnumerable<Band> Judged(
-        (long From, long Until) window, string title, string text, long broken, TimelineRun run)
+    /// <param name="brokenAt">The time in ticks at which the claim broke, or -1 if it held.</param>
+    private static IEnumerable<Band> JudgedBands(
+        (long From, long Until) window, string title, string text, long brokenAt, TimelineRun run)
     {
-        if (broken < 0 || broken > window.Until || broken < window.From)
+        if (brokenAt < 0 || brokenAt > window.Until || brokenAt < window.From)
         {
             yield return new Band(window.From, window.Until, "claim-held", $"{title}: {text}");
             yield break;
         }
 
-        if (broken > window.From) yield return new Band(window.From, broken, "claim-held", $"{title}: {text}");
+        if (brokenAt > window.From) yield return new Band(window.From, brokenAt, "claim-held", $"{title}: {text}");
         yield return new Band(
-            broken, Math.Max(window.Until, run.End), "claim-broken", $"BROKEN {title}: {text}", EventAt(broken, run));
+            brokenAt, Math.Max(window.Until, run.End), "claim-broken", $"BROKEN {title}: {text}",
+            EventAt(brokenAt, run));
     }
 
     /// <summary>
@@ -83,40 +86,40 @@ internal static class ClaimBands
     /// Returns the periods, in ticks, in which a claim was checked. A negative step index means that the claim refers
     /// to no step, and a negative end means that the step lasted until the end of the run.
     /// </summary>
-    private static IEnumerable<(long From, long Until)> Windows(Claim claim, TimelineRun run)
+    private static IEnumerable<(long From, long Until)> GetWindows(Claim claim, TimelineRun run)
     {
         if (claim.Kind == ClaimKind.Eventually)
         {
             if (claim.After < 0) return [(0, Math.Min(run.End, claim.Within.Ticks))];
-            return RunsOf(claim.After, run)
+            return ExecutionsOf(claim.After, run)
                 .Select(action => (action.From, Math.Min(run.End, action.From + claim.Within.Ticks)));
         }
 
         if (claim.Kind == ClaimKind.Recovers)
         {
-            var start = claim.After < 0 ? 0 : RunsOf(claim.After, run).FirstOrDefault()?.From ?? run.End;
-            var end = Edge(claim.Window.Until, run.End, run);
+            var start = claim.After < 0 ? 0 : ExecutionsOf(claim.After, run).FirstOrDefault()?.From ?? run.End;
+            var end = ResolveEdge(claim.Window.Until, run.End, run);
             return start < end ? [(start, end)] : [];
         }
 
         if (claim.Window.During >= 0)
-            return RunsOf(claim.Window.During, run)
+            return ExecutionsOf(claim.Window.During, run)
                 .Select(action => (action.From, action.Until < 0 ? run.End : action.Until));
-        var from = Edge(claim.Window.From, otherwise: 0, run);
-        var until = Edge(claim.Window.Until, run.End, run);
+        var from = ResolveEdge(claim.Window.From, fallback: 0, run);
+        var until = ResolveEdge(claim.Window.Until, run.End, run);
         return from < until ? [(from, until)] : [];
     }
 
     /// <summary>Returns the time of a window's start or end, which is either fixed or tied to a step.</summary>
-    private static long Edge(WindowEdge? edge, long otherwise, TimelineRun run)
+    private static long ResolveEdge(WindowEdge? edge, long fallback, TimelineRun run)
     {
-        if (edge is null) return otherwise;
+        if (edge is null) return fallback;
         if (edge.Step < 0) return Math.Min(edge.Time.Ticks, run.End);
-        return RunsOf(edge.Step, run).FirstOrDefault()?.From ?? run.End;
+        return ExecutionsOf(edge.Step, run).FirstOrDefault()?.From ?? run.End;
     }
 
-    private static IEnumerable<RecordedDeed> RunsOf(int step, TimelineRun run) =>
+    private static IEnumerable<RecordedDeed> ExecutionsOf(int step, TimelineRun run) =>
         run.Recording.Deeds.Where(action => action.Step == run.Scenario.Steps[step]);
 
-    private static string Word(ClaimKind kind) => kind.ToString().ToLowerInvariant();
+    private static string ToKeyword(ClaimKind kind) => kind.ToString().ToLowerInvariant();
 }

@@ -19,48 +19,48 @@ internal sealed class EventColumns
     private readonly TimelineRun _run;
 
     /// <summary>The recording indexes of the events on the page. An event's number is its index plus one.</summary>
-    private readonly List<int> _kept = [];
+    private readonly List<int> _keptIndexes = [];
 
     /// <summary>
     /// By event number, the one-based position on the page. An omitted event has the position of its cause, or 0.
     /// </summary>
-    private readonly int[] _place;
+    private readonly int[] _positions;
 
     /// <summary>By event number, the one-based index of the first component step that handled it, or 0.</summary>
     private readonly int[] _firstStep;
 
     private readonly TextTable _types = new();
     private readonly TextTable _payloads = new();
-    private readonly TextTable _actions = new();
+    private readonly TextTable _handlers = new();
 
     public EventColumns(TimelineRun run, int maxEvents = MaxEvents)
     {
         _run = run;
         var events = run.Recording.Events;
-        _place = new int[events.Count + 1];
+        _positions = new int[events.Count + 1];
         _firstStep = new int[events.Count + 1];
         for (var i = run.Recording.Steps.Count; i > 0; i--) _firstStep[run.Recording.Steps[i - 1].Number] = i;
-        var beats = events.Count(one => IsBeat(one.Content));
-        var others = events.Count - beats;
-        var room = Math.Max(1, maxEvents - others);
+        var heartbeats = events.Count(recorded => IsHeartbeat(recorded.Content));
+        var others = events.Count - heartbeats;
+        var heartbeatBudget = Math.Max(1, maxEvents - others);
         // Round up, so that the remaining heartbeats fit.
-        KeepEvery = events.Count <= maxEvents ? 1 : (beats + room - 1) / room;
-        Choose(Math.Max(0, others - maxEvents));
+        KeepEvery = events.Count <= maxEvents ? 1 : (heartbeats + heartbeatBudget - 1) / heartbeatBudget;
+        SelectEvents(Math.Max(0, others - maxEvents));
     }
 
     /// <summary>
     /// The time before which events are omitted, because there were too many even without heartbeats.
     /// </summary>
-    public long From { get; private set; }
+    public long OmittedBefore { get; private set; }
 
     /// <summary>The page keeps every Nth heartbeat, where N is this value. 1 keeps all.</summary>
     public int KeepEvery { get; }
 
     /// <summary>Returns the zero-based index of an event on the page, or null if it was omitted.</summary>
-    public int? PlaceOf(long number)
+    public int? IndexOnPage(long number)
     {
-        var place = _place[number];
-        return place > 0 && _kept[place - 1] == number - 1 ? place - 1 : null;
+        var position = _positions[number];
+        return position > 0 && _keptIndexes[position - 1] == number - 1 ? position - 1 : null;
     }
 
     /// <summary>
@@ -72,56 +72,56 @@ internal sealed class EventColumns
     {
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
-        Column(json, "n", Differences(one => one.Number));
-        Column(json, "t", Differences(one => one.Time));
-        Column(json, "c", _kept.Select(DistanceToCause));
-        Column(json, "s", _kept.Select(at => Flight(Event(at))));
-        Column(json, "y", _kept.Select(at => (long)_types.Place(TypeOf(Event(at)))));
-        Column(json, "a", _kept.Select(at => Index(Event(at).Node)));
-        Column(json, "f", _kept.Select(at => Index(Event(at).From)));
-        Column(json, "o", _kept.Select(at => Event(at).Component + 1L));
-        Column(json, "p", _kept.Select(at => (long)PayloadOf(Event(at).Content)));
-        Column(json, "w", _kept.Select(at => (long)HandlersOf(at)));
-        Column(json, "u", _kept.Where(IsUnheard).Select(at => (long)_place[at + 1]));
+        WriteColumn(json, "n", DeltaEncode(recorded => recorded.Number));
+        WriteColumn(json, "t", DeltaEncode(recorded => recorded.Time));
+        WriteColumn(json, "c", _keptIndexes.Select(DistanceToCause));
+        WriteColumn(json, "s", _keptIndexes.Select(at => FlightTicks(EventAt(at))));
+        WriteColumn(json, "y", _keptIndexes.Select(at => (long)_types.GetOrAdd(TypeOf(EventAt(at)))));
+        WriteColumn(json, "a", _keptIndexes.Select(at => EncodeNode(EventAt(at).Node)));
+        WriteColumn(json, "f", _keptIndexes.Select(at => EncodeNode(EventAt(at).From)));
+        WriteColumn(json, "o", _keptIndexes.Select(at => EventAt(at).Component + 1L));
+        WriteColumn(json, "p", _keptIndexes.Select(at => (long)PayloadOf(EventAt(at).Content)));
+        WriteColumn(json, "w", _keptIndexes.Select(at => (long)HandlersOf(at)));
+        WriteColumn(json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(at => (long)_positions[at + 1]));
         WriteLost(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
-        _actions.Write(json, "deeds");
+        _handlers.Write(json, "deeds");
         json.WriteEndObject();
     }
 
     /// <summary>Selects the events to keep.</summary>
-    /// <param name="skipped">
+    /// <param name="toSkip">
     /// How many events to omit at the beginning. The end is kept, because that is where a run fails.
     /// </param>
-    private void Choose(int skipped)
+    private void SelectEvents(int toSkip)
     {
-        var beats = 0;
+        var heartbeats = 0;
         for (var at = 0; at < _run.Recording.Events.Count; at++)
         {
-            var isBeat = KeepEvery > 1 && IsBeat(Event(at).Content);
+            var isHeartbeat = KeepEvery > 1 && IsHeartbeat(EventAt(at).Content);
             bool isOmitted;
-            if (isBeat)
+            if (isHeartbeat)
             {
-                isOmitted = beats % KeepEvery != 0;
-                beats++;
+                isOmitted = heartbeats % KeepEvery != 0;
+                heartbeats++;
             }
             else
             {
-                isOmitted = skipped > 0;
-                skipped--;
+                isOmitted = toSkip > 0;
+                toSkip--;
             }
 
             if (isOmitted)
             {
                 // Attribute the effects of the omitted event to its cause.
-                _place[at + 1] = _place[Event(at).Cause];
-                if (!isBeat) From = Event(at).Time;
+                _positions[at + 1] = _positions[EventAt(at).Cause];
+                if (!isHeartbeat) OmittedBefore = EventAt(at).Time;
                 continue;
             }
 
-            _kept.Add(at);
-            _place[at + 1] = _kept.Count;
+            _keptIndexes.Add(at);
+            _positions[at + 1] = _keptIndexes.Count;
         }
     }
 
@@ -132,40 +132,41 @@ internal sealed class EventColumns
     private void WriteLost(Utf8JsonWriter json)
     {
         LostPacket[] lost =
-            [.. _run.Recording.Lost.Where((packet, at) => at % KeepEvery == 0 || !IsBeat(packet.Message))];
+            [.. _run.Recording.Lost.Where((packet, at) => at % KeepEvery == 0 || !IsHeartbeat(packet.Message))];
         json.WriteStartObject("lost");
-        Column(json, "e", lost.Select(packet => (long)_place[packet.Number]));
-        Column(json, "t", lost.Select((packet, index) => packet.Time - (index == 0 ? 0 : lost[index - 1].Time)));
-        Column(json, "f", lost.Select(packet => Index(packet.From)));
-        Column(json, "a", lost.Select(packet => Index(packet.To)));
-        Column(json, "y", lost.Select(packet => (long)_types.Place(TypeOf(RecordedKind.Message, packet.Message))));
-        Column(json, "p", lost.Select(packet => (long)PayloadOf(packet.Message)));
-        Column(json, "cut", lost.Select(packet => packet.WasCut ? 1L : 0L));
+        WriteColumn(json, "e", lost.Select(packet => (long)_positions[packet.Number]));
+        WriteColumn(json, "t", lost.Select((packet, index) => packet.Time - (index == 0 ? 0 : lost[index - 1].Time)));
+        WriteColumn(json, "f", lost.Select(packet => EncodeNode(packet.From)));
+        WriteColumn(json, "a", lost.Select(packet => EncodeNode(packet.To)));
+        WriteColumn(
+            json, "y", lost.Select(packet => (long)_types.GetOrAdd(TypeOf(RecordedKind.Message, packet.Message))));
+        WriteColumn(json, "p", lost.Select(packet => (long)PayloadOf(packet.Message)));
+        WriteColumn(json, "cut", lost.Select(packet => packet.WasCut ? 1L : 0L));
         json.WriteEndObject();
     }
 
-    private RecordedEvent Event(int at) => _run.Recording.Events[at];
+    private RecordedEvent EventAt(int at) => _run.Recording.Events[at];
 
     /// <summary>Returns how many positions before an event its cause is on the page, or 0 if it has none.</summary>
     private long DistanceToCause(int at, int index)
     {
-        var causePosition = _place[Event(at).Cause];
+        var causePosition = _positions[EventAt(at).Cause];
         return causePosition > 0 ? index + 1L - causePosition : 0;
     }
 
-    private IEnumerable<long> Differences(Func<RecordedEvent, long> of) =>
-        _kept.Select((at, index) =>
-            of(Event(at)) - (index == 0 ? 0 : of(Event(_kept[index - 1]))));
+    private IEnumerable<long> DeltaEncode(Func<RecordedEvent, long> valueOf) =>
+        _keptIndexes.Select((at, index) =>
+            valueOf(EventAt(at)) - (index == 0 ? 0 : valueOf(EventAt(_keptIndexes[index - 1]))));
 
-    private long Flight(RecordedEvent recorded)
+    private long FlightTicks(RecordedEvent recorded)
     {
         if (recorded.Kind != RecordedKind.Message || recorded.Cause == 0) return 0;
-        return recorded.Time - Event((int)recorded.Cause - 1).Time;
+        return recorded.Time - EventAt((int)recorded.Cause - 1).Time;
     }
 
-    private static bool IsBeat(Event? content) => PageWords.Class(content) == PageWords.Heartbeat;
+    private static bool IsHeartbeat(Event? content) => PageWords.GetCategory(content) == PageWords.Heartbeat;
 
-    private bool IsUnheard(int at) => Event(at).Kind == RecordedKind.Message && _firstStep[at + 1] == 0;
+    private bool IsUnhandledMessage(int at) => EventAt(at).Kind == RecordedKind.Message && _firstStep[at + 1] == 0;
 
     /// <summary>
     /// Describes which components handled the event, and what each received. Returns the text's index plus one, or 0
@@ -173,31 +174,31 @@ internal sealed class EventColumns
     /// </summary>
     private int HandlersOf(int at)
     {
-        if (_firstStep[at + 1] == 0 || IsBeat(Event(at).Content)) return 0;
+        if (_firstStep[at + 1] == 0 || IsHeartbeat(EventAt(at).Content)) return 0;
         var steps = _run.Recording.Steps;
         var text = new StringBuilder();
         for (var i = _firstStep[at + 1] - 1; i < steps.Count && steps[i].Number == at + 1; i++)
             text.Append(text.Length == 0 ? "" : ", ").Append(steps[i].Component).Append(' ')
-                .Append(PageWords.Name(steps[i].Happened));
-        return _actions.Place(text.ToString()) + 1;
+                .Append(PageWords.GetName(steps[i].Happened));
+        return _handlers.GetOrAdd(text.ToString()) + 1;
     }
 
     private static string TypeOf(RecordedEvent recorded) => TypeOf(recorded.Kind, recorded.Content);
 
     private static string TypeOf(RecordedKind kind, Event? content) =>
-        $"{kind.ToString().ToLowerInvariant()} {PageWords.Class(content)} {PageWords.Name(kind, content)}";
+        $"{kind.ToString().ToLowerInvariant()} {PageWords.GetCategory(content)} {PageWords.GetName(kind, content)}";
 
     /// <summary>
     /// Returns the payload's index plus one, or 0 for none. The payload of a heartbeat timer is omitted, because it
     /// holds only its own time, which is of no interest and would never repeat in the string table.
     /// </summary>
     private int PayloadOf(Event? content) =>
-        content is null or Nodes.BeatDue ? 0 : _payloads.Place(PageWords.Payload(content)) + 1;
+        content is null or Nodes.BeatDue ? 0 : _payloads.GetOrAdd(PageWords.FormatPayload(content)) + 1;
 
     /// <summary>Returns the node's index plus one, or 0 for none.</summary>
-    private static long Index(NodeId? node) => node is { } id ? id.Index + 1L : 0;
+    private static long EncodeNode(NodeId? node) => node is { } id ? id.Index + 1L : 0;
 
-    public static void Column(Utf8JsonWriter json, string name, IEnumerable<long> values)
+    public static void WriteColumn(Utf8JsonWriter json, string name, IEnumerable<long> values)
     {
         json.WriteStartArray(name);
         foreach (var value in values) json.WriteNumberValue(value);

@@ -9,30 +9,30 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class FaultBands
 {
-    public static IReadOnlyList<BandRow> Of(TimelineRun run)
+    public static IReadOnlyList<BandRow> Build(TimelineRun run)
     {
         var bands = new List<Band>();
         foreach (var action in run.Recording.Deeds)
         {
             if (action.Verb.Kind.Family == VerbFamily.Course) continue;
             var end = FaultSpan.EndOf(action, run.Result) ?? run.End;
-            bands.Add(new Band(action.From, end, Style(action.Verb), Text(action, run), action.Number));
+            bands.Add(new Band(action.From, end, GetStyle(action.Verb), GetLabel(action, run), action.Number));
         }
 
-        return Packed(bands);
+        return PackIntoRows(bands);
     }
 
     /// <summary>
     /// Packs the bands into as few rows as possible. Bands overlap only in the last row, once all rows are in use. Two
     /// marks at the same moment get separate rows, because their labels need room.
     /// </summary>
-    private static IReadOnlyList<BandRow> Packed(IReadOnlyList<Band> bands)
+    private static IReadOnlyList<BandRow> PackIntoRows(IReadOnlyList<Band> bands)
     {
         const int maxRows = 6;
         var rows = new List<List<Band>>();
         foreach (var band in bands)
         {
-            var row = rows.Find(one => one[^1].Until <= band.From && one[^1].From < band.From);
+            var row = rows.Find(candidate => candidate[^1].Until <= band.From && candidate[^1].From < band.From);
             if (row is not null) row.Add(band);
             else if (rows.Count < maxRows) rows.Add([band]);
             else rows[^1].Add(band);
@@ -45,19 +45,20 @@ internal static class FaultBands
     /// Returns the label of a step. It is built from the run's key events where possible, because only they record the
     /// step's random choices, such as which nodes or partitions.
     /// </summary>
-    private static string Text(RecordedDeed action, TimelineRun run)
+    private static string GetLabel(RecordedDeed action, TimelineRun run)
     {
-        var name = Name(action.Verb);
+        var name = GetVerbName(action.Verb);
         var id = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
-        var changes = run.Result.Story.Where(one => one.Number == action.Number && one.What is not PromiseBroken)
-            .ToArray();
-        if (Array.Find(changes, one => one.Node is null) is { } general) return id + general.Text;
+        var changes =
+            run.Result.Story.Where(change => change.Number == action.Number && change.What is not PromiseBroken)
+                .ToArray();
+        if (Array.Find(changes, change => change.Node is null) is { } clusterWide) return id + clusterWide.Text;
         if (changes is not [{ Node: { } node } first, ..]) return id + name;
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";
     }
 
     /// <summary>Returns the verb's type name in kebab case.</summary>
-    private static string Name(Verb verb)
+    private static string GetVerbName(Verb verb)
     {
         var text = "";
         foreach (var letter in verb.GetType().Name)
@@ -69,7 +70,7 @@ internal static class FaultBands
         return text;
     }
 
-    private static string Style(Verb verb) => verb.Kind switch
+    private static string GetStyle(Verb verb) => verb.Kind switch
     {
         { Role: VerbRole.Cure } => "fault-heal",
         { Family: VerbFamily.Network } => "fault-network",

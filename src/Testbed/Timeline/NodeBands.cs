@@ -13,31 +13,31 @@ namespace Ocf.Cli;
 internal sealed class NodeBands
 {
     private readonly TimelineRun _run;
-    private readonly NodeSituation[] _states;
+    private readonly NodeSnapshot[] _states;
     private readonly List<Band>[] _bands;
 
     // The band that is still open for each node: its start time, the event that started it, and its appearance.
-    private readonly long[] _since;
-    private readonly long[] _number;
-    private readonly (string Style, string Text)[] _shown;
+    private readonly long[] _openSince;
+    private readonly long[] _openEvent;
+    private readonly (string Style, string Text)[] _openAppearance;
 
     private NodeBands(TimelineRun run)
     {
         _run = run;
         var count = run.Scenario.Cluster.Nodes.Count;
-        _states = [.. Enumerable.Range(0, count).Select(i => new NodeSituation(new NodeId((byte)i), count))];
+        _states = [.. Enumerable.Range(0, count).Select(i => new NodeSnapshot(new NodeId((byte)i), count))];
         _bands = [.. _states.Select(_ => new List<Band>())];
-        _since = new long[count];
-        _number = new long[count];
-        _shown = [.. _states.Select(state => state.Describe(isSplit: false))];
+        _openSince = new long[count];
+        _openEvent = new long[count];
+        _openAppearance = [.. _states.Select(state => state.Describe(isSplit: false))];
     }
 
     /// <summary>Returns the bands of all nodes, by node index.</summary>
-    public static IReadOnlyList<IReadOnlyList<Band>> Of(TimelineRun run)
+    public static IReadOnlyList<IReadOnlyList<Band>> Build(TimelineRun run)
     {
         var bands = new NodeBands(run);
-        foreach (var change in Changes(run)) bands.Apply(change);
-        for (var i = 0; i < bands._states.Length; i++) bands.Close(i, run.End);
+        foreach (var change in CollectChanges(run)) bands.Apply(change);
+        for (var i = 0; i < bands._states.Length; i++) bands.CloseBand(i, run.End);
         return bands._bands;
     }
 
@@ -54,17 +54,17 @@ internal sealed class NodeBands
         // Check all nodes, because one node's change can start or end a split brain for another.
         for (var i = 0; i < _states.Length; i++)
         {
-            var isSplit = Array.Exists(_states, _states[i].Contradicts);
-            var shown = _states[i].Describe(isSplit);
-            if (shown == _shown[i]) continue;
-            Close(i, change.Time);
-            _shown[i] = shown;
-            _since[i] = change.Time;
-            _number[i] = change.Number;
+            var isSplit = Array.Exists(_states, _states[i].IsInSplitBrainWith);
+            var appearance = _states[i].Describe(isSplit);
+            if (appearance == _openAppearance[i]) continue;
+            CloseBand(i, change.Time);
+            _openAppearance[i] = appearance;
+            _openSince[i] = change.Time;
+            _openEvent[i] = change.Number;
         }
     }
 
-    private static void Apply(NodeSituation state, Change change)
+    private static void Apply(NodeSnapshot state, Change change)
     {
         switch (change.What)
         {
@@ -89,14 +89,15 @@ internal sealed class NodeBands
         }
     }
 
-    private void Close(int node, long now)
+    private void CloseBand(int node, long now)
     {
-        if (now <= _since[node]) return;
-        _bands[node].Add(new Band(_since[node], now, _shown[node].Style, _shown[node].Text, _number[node]));
+        if (now <= _openSince[node]) return;
+        _bands[node].Add(
+            new Band(_openSince[node], now, _openAppearance[node].Style, _openAppearance[node].Text, _openEvent[node]));
     }
 
     /// <summary>Merges the nodes' key events and quorum decisions in the order in which they occurred.</summary>
-    private static IEnumerable<Change> Changes(TimelineRun run)
+    private static IEnumerable<Change> CollectChanges(TimelineRun run)
     {
         var changes = new List<Change>();
         foreach (var keyEvent in run.Result.Story)

@@ -20,17 +20,18 @@ internal static partial class PageWords
     private const string Fencing = "fence";
     private const string Resources = "resource";
 
-    public static string Name(RecordedKind kind, Event? content) => content is null ? kind.ToString() : Name(content);
+    public static string GetName(RecordedKind kind, Event? content) =>
+        content is null ? kind.ToString() : GetName(content);
 
-    public static string Name(Event content) => EventWords.NameOf(content);
+    public static string GetName(Event content) => EventWords.NameOf(content);
 
     /// <summary>Returns the category of an event, such as heartbeat, membership, fence or resource.</summary>
-    public static string Class(Event? content) => content is null ? "outside" : EventWords.Inner(content) switch
+    public static string GetCategory(Event? content) => content is null ? "outside" : EventWords.Inner(content) switch
     {
         Nodes.Heartbeat or Acknowledge or BeatDue or SilenceDue or ResendDue or SizeProbe { IsRoutine: true }
             or KeepAlive or KeepAliveDue =>
             Heartbeat,
-        Message message => Class(message.Tag / WireForm.FamilySize),
+        Message message => GetCategory(message.Tag / WireForm.FamilySize),
         PowerReply or FenceDue or FenceOverdue or NoticesDue => Fencing,
         var inner => inner.GetType().Namespace switch
         {
@@ -42,7 +43,7 @@ internal static partial class PageWords
     };
 
     /// <summary>Formats the fields of an event as <c>Name = value</c>, by trimming the record's own text.</summary>
-    public static string Payload(Event content)
+    public static string FormatPayload(Event content)
     {
         var text = content.ToString();
         // A record prints a list as its type name, which is useless, so replace that with an ellipsis.
@@ -59,20 +60,20 @@ internal static partial class PageWords
         var open = text.IndexOf('{');
         var close = text.LastIndexOf('}');
         if (open < 0 || close <= open) return "";
-        var parts = OnTheWire().Replace(text[(open + 1)..close], "").Split(", ");
+        var fields = WireFieldPattern().Replace(text[(open + 1)..close], "").Split(", ");
         // Drop the fields without a value.
-        return string.Join(", ", parts.Where(part => !part.TrimEnd().EndsWith('='))).Trim();
+        return string.Join(", ", fields.Where(part => !part.TrimEnd().EndsWith('='))).Trim();
     }
 
     /// <summary>Matches the fields that only concern the wire encoding, which the page omits.</summary>
     [GeneratedRegex(@"\b(Tag = \d+|Channel = \w+)(, )?")]
-    private static partial Regex OnTheWire();
+    private static partial Regex WireFieldPattern();
 
     /// <summary>
     /// Returns the category of a message from the component that owns its family number. A plug-in's family is unknown
     /// here.
     /// </summary>
-    private static string Class(int family) =>
+    private static string GetCategory(int family) =>
         Composition.Kinds.FirstOrDefault(kind => kind.Family == family)?.Role switch
         {
             null => "other",

@@ -12,12 +12,12 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class PowerBands
 {
-    public static IEnumerable<BandRow> Of(TimelineRun run)
+    public static IEnumerable<BandRow> Build(TimelineRun run)
     {
         var rows = new List<List<Band>>();
-        foreach (var band in Sessions(run))
+        foreach (var band in BuildCommandBands(run))
         {
-            var row = rows.Find(one => one[^1].Until <= band.From);
+            var row = rows.Find(candidate => candidate[^1].Until <= band.From);
             if (row is null) rows.Add([band]);
             else row.Add(band);
         }
@@ -25,42 +25,45 @@ internal static class PowerBands
         return rows.Select((row, index) => new BandRow("power", "power", Title: "", row));
     }
 
-    private static IEnumerable<Band> Sessions(TimelineRun run)
+    private static IEnumerable<Band> BuildCommandBands(TimelineRun run)
     {
         var entries = run.Result.Fencing;
         for (var i = 0; i < entries.Count; i++)
         {
-            var asked = entries[i];
-            if (asked.Kind != FencingKind.Asked) continue;
-            var end = entries.Skip(i + 1).FirstOrDefault(
-                later => later.Kind == FencingKind.Answered && later.By == asked.By && later.Target == asked.Target);
-            var by = run.Scenario.Cluster.NameOf(asked.By);
-            var target = run.Scenario.Cluster.NameOf(asked.Target);
+            var request = entries[i];
+            if (request.Kind != FencingKind.Asked) continue;
+            var reply = entries.Skip(i + 1).FirstOrDefault(
+                later =>
+                    later.Kind == FencingKind.Answered && later.By == request.By && later.Target == request.Target);
+            var requester = run.Scenario.Cluster.NameOf(request.By);
+            var target = run.Scenario.Cluster.NameOf(request.Target);
             var keyEvent = run.Result.Story.FirstOrDefault(
-                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked);
+                change => change.Time == request.Time && change.Node == request.By && change.What is FenceAsked);
             var number = keyEvent?.Number ?? 0;
-            var died = run.Result.Story.FirstOrDefault(
-                change => change.Node == asked.By && change.Time >= asked.Time
+            var requesterOff = run.Result.Story.FirstOrDefault(
+                change => change.Node == request.By && change.Time >= request.Time
                     && change.What is PowerChanged { IsOn: false });
-            if (died is not null && (end is null || end.Time > died.Time))
+            if (requesterOff is not null && (reply is null || reply.Time > requesterOff.Time))
             {
-                yield return new Band(asked.Time, died.Time, "order-open", $"{by} → {target}: dies with {by}", number);
+                yield return new Band(request.Time, requesterOff.Time, "order-open",
+                    $"{requester} → {target}: dies with {requester}", number);
                 continue;
             }
 
-            var (style, answer) = Judge(end, run);
-            yield return new Band(asked.Time, end?.Time ?? run.End, style, $"{by} → {target}: {answer}", number);
+            var (style, answer) = DescribeReply(reply, run);
+            yield return new Band(
+                request.Time, reply?.Time ?? run.End, style, $"{requester} → {target}: {answer}", number);
         }
     }
 
-    private static (string Style, string Answer) Judge(FencingEntry? answered, TimelineRun run)
+    private static (string Style, string Answer) DescribeReply(FencingEntry? reply, TimelineRun run)
     {
-        if (answered is null) return ("order-open", "no answer");
-        if (answered.Outcome == PowerOutcome.Off)
-            return HasPower(answered.Target, answered.Time, run)
+        if (reply is null) return ("order-open", "no answer");
+        if (reply.Outcome == PowerOutcome.Off)
+            return HasPower(reply.Target, reply.Time, run)
                 ? ("order-lie", "“off”, a LIE")
                 : ("order-done", "off");
-        return ("order-failed", answered.Outcome == PowerOutcome.Unknown ? "no answer in time" : "error");
+        return ("order-failed", reply.Outcome == PowerOutcome.Unknown ? "no answer in time" : "error");
     }
 
     private static bool HasPower(NodeId node, long time, TimelineRun run)

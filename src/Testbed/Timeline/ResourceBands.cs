@@ -11,21 +11,22 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ResourceBands
 {
-    public static IReadOnlyList<Band> Of(TimelineRun run, int resource, NodeId node)
+    public static IReadOnlyList<Band> Build(TimelineRun run, int resource, NodeId node)
     {
         var intervals = run.Recording.Active[resource];
         var bands = new List<Band>();
-        foreach (var mine in intervals.Where(one => one.Node == node))
+        foreach (var own in intervals.Where(interval => interval.Node == node))
         {
             // Split the interval wherever the resource starts or stops on another node.
-            var at = mine.From;
-            var until = End(mine, run);
-            var edges = Edges(intervals, node, run).Where(edge => edge > mine.From && edge < until).Append(until);
+            var at = own.From;
+            var until = EndOf(own, run);
+            var edges =
+                EdgesOnOtherNodes(intervals, node, run).Where(edge => edge > own.From && edge < until).Append(until);
             foreach (var edge in edges)
             {
-                var others = intervals.Count(other => other.Node != node && Covers(other, at, run));
-                var isOverLimit = others >= run.Scenario.Cluster.Resources[resource].MaxActive;
-                Add(bands, at, edge, isOverLimit, run);
+                var activeElsewhere = intervals.Count(other => other.Node != node && Covers(other, at, run));
+                var isOverLimit = activeElsewhere >= run.Scenario.Cluster.Resources[resource].MaxActive;
+                AddOrExtend(bands, at, edge, isOverLimit, run);
                 at = edge;
             }
         }
@@ -33,21 +34,24 @@ internal static class ResourceBands
         return bands;
     }
 
-    private static void Add(List<Band> bands, long from, long until, bool isDouble, TimelineRun run)
+    private static void AddOrExtend(List<Band> bands, long from, long until, bool isOverLimit, TimelineRun run)
     {
-        var style = isDouble ? "both" : "active";
-        var text = isDouble ? "ON TWO NODES" : "active";
+        var style = isOverLimit ? "both" : "active";
+        var text = isOverLimit ? "ON TWO NODES" : "active";
         if (bands is [.., { } last] && last.Until == from && last.Style == style)
             bands[^1] = last with { Until = until };
         else
             bands.Add(new Band(from, until, style, text, ClaimBands.EventAt(from, run)));
     }
 
-    private static IEnumerable<long> Edges(IReadOnlyList<ActiveInterval> intervals, NodeId node, TimelineRun run) =>
-        intervals.Where(one => one.Node != node).SelectMany(one => new[] { one.From, End(one, run) }).Order();
+    private static IEnumerable<long> EdgesOnOtherNodes(
+        IReadOnlyList<ActiveInterval> intervals, NodeId node, TimelineRun run) =>
+        intervals.Where(interval => interval.Node != node)
+            .SelectMany(interval => new[] { interval.From, EndOf(interval, run) }).Order();
 
     private static bool Covers(ActiveInterval interval, long time, TimelineRun run) =>
-        interval.From <= time && End(interval, run) > time;
+        interval.From <= time && EndOf(interval, run) > time;
 
-    private static long End(ActiveInterval interval, TimelineRun run) => interval.Until < 0 ? run.End : interval.Until;
+    private static long EndOf(ActiveInterval interval, TimelineRun run) =>
+        interval.Until < 0 ? run.End : interval.Until;
 }

@@ -5,13 +5,13 @@ namespace Ocf.Cli;
 /// <summary>A string table that stores each distinct text once, in order of first use, and gives its index.</summary>
 internal sealed class TextTable
 {
-    private readonly Dictionary<string, int> _places = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _indexes = new(StringComparer.Ordinal);
     private readonly List<string> _entries = [];
 
-    public int Place(string text)
+    public int GetOrAdd(string text)
     {
-        if (_places.TryGetValue(text, out var place)) return place;
-        _places.Add(text, _entries.Count);
+        if (_indexes.TryGetValue(text, out var index)) return index;
+        _indexes.Add(text, _entries.Count);
         _entries.Add(text);
         return _entries.Count - 1;
     }

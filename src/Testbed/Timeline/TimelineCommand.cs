@@ -7,7 +7,7 @@ internal static class TimelineCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var (file, seed) = TraceFiles.OneRun();
+        var (file, seed) = TraceFiles.CreateRunArguments();
         var path = new Option<string>("--out")
         {
             Description = "Where to write it",
@@ -20,22 +20,22 @@ internal static class TimelineCommand
         };
         command.SetAction(parsed =>
         {
-            var run = Run(parsed.GetRequiredValue(file), parsed.GetValue(seed), terminal);
-            var place = parsed.GetRequiredValue(path);
-            TimelineFile.WriteTo(place, run);
-            terminal.Output.WriteLine($"{place}: seed {run.Result.Seed}, {TimelineText.Verdict(run)}");
+            var run = RecordRun(parsed.GetRequiredValue(file), parsed.GetValue(seed), terminal);
+            var pagePath = parsed.GetRequiredValue(path);
+            TimelineFile.WriteTo(pagePath, run);
+            terminal.Output.WriteLine($"{pagePath}: seed {run.Result.Seed}, {TimelineText.FormatVerdict(run)}");
             return ExitCode.Success;
         });
         return command;
     }
 
-    private static TimelineRun Run(string path, ulong? seed, Terminal terminal)
+    private static TimelineRun RecordRun(string path, ulong? seed, Terminal terminal)
     {
         if (!TraceFiles.IsTrace(path))
-            return TimelineRun.Make(ScenarioFiles.Load([path], terminal)[0], TraceFiles.SeedOf(path, seed));
+            return TimelineRun.Record(ScenarioFiles.Load([path], terminal)[0], TraceFiles.RequireSeed(path, seed));
         var trace = TraceFiles.Read(path, seed);
-        var scenario = new TraceReplay(path, trace, terminal).Play();
-        return TimelineRun.Make(scenario, trace.Seed, trace.OptionsAndOn) with
+        var scenario = new TraceReplay(path, trace, terminal).VerifyAndShow();
+        return TimelineRun.Record(scenario, trace.Seed, trace.OptionsAndOn) with
         {
             Repeat = $"{CommandText.Program} sim replay {CommandText.Quoted(path)}",
         };

@@ -12,7 +12,7 @@ internal static class TimelineFile
     public static void Write(ScenarioResults results, Stream stream)
     {
         using var page = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
-        TimelinePage.Write(TimelineRun.Make(results.Scenario, results.Report.ShownSeed), page);
+        TimelinePage.Write(TimelineRun.Record(results.Scenario, results.Report.ShownSeed), page);
     }
 
     public static void WriteTo(string path, TimelineRun run)
@@ -22,9 +22,9 @@ internal static class TimelineFile
             using var page = new StreamWriter(path, false, new UTF8Encoding(false));
             TimelinePage.Write(run, page);
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
+            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {exception.Message}");
         }
     }
 }

@@ -27,10 +27,10 @@ internal static class TimelineFrame
             json.WriteNumber("brokenEvent", ClaimBands.EventAt(broken.At.Ticks, run));
         }
 
-        Names(json, "nodes", run.Scenario.Cluster.Nodes.Select(node => node.Name));
-        Names(json, "components", run.Recording.Roles);
+        WriteStringArray(json, "nodes", run.Scenario.Cluster.Nodes.Select(node => node.Name));
+        WriteStringArray(json, "components", run.Recording.Roles);
         json.WriteStartArray("rows");
-        foreach (var row in Rows(run)) WriteRow(json, row);
+        foreach (var row in BuildRows(run)) WriteRow(json, row);
         json.WriteEndArray();
         // Each key event is the array [time, event number, kind, node index plus one or 0, text].
         json.WriteStartArray("story");
@@ -49,24 +49,24 @@ internal static class TimelineFrame
         json.WriteEndObject();
     }
 
-    private static IEnumerable<BandRow> Rows(TimelineRun run)
+    private static IEnumerable<BandRow> BuildRows(TimelineRun run)
     {
         var cluster = run.Scenario.Cluster;
-        foreach (var row in FaultBands.Of(run)) yield return row;
-        foreach (var row in ClaimBands.Of(run)) yield return row;
-        var nodes = NodeBands.Of(run);
+        foreach (var row in FaultBands.Build(run)) yield return row;
+        foreach (var row in ClaimBands.Build(run)) yield return row;
+        var nodes = NodeBands.Build(run);
         foreach (var node in cluster.AllNodes)
         {
             var name = cluster.NameOf(node);
             yield return new BandRow(name, "membership", "membership", nodes[node.Index]);
             foreach (var resource in cluster.Resources)
             {
-                var bands = ResourceBands.Of(run, resource.Index, node);
+                var bands = ResourceBands.Build(run, resource.Index, node);
                 if (bands.Count > 0) yield return new BandRow(name, "resource", resource.Id, bands);
             }
         }
 
-        foreach (var row in PowerBands.Of(run)) yield return row;
+        foreach (var row in PowerBands.Build(run)) yield return row;
     }
 
     private static void WriteRow(Utf8JsonWriter json, BandRow row)
@@ -91,7 +91,7 @@ internal static class TimelineFrame
         json.WriteEndObject();
     }
 
-    private static void Names(Utf8JsonWriter json, string name, IEnumerable<string> values)
+    private static void WriteStringArray(Utf8JsonWriter json, string name, IEnumerable<string> values)
     {
         json.WriteStartArray(name);
         foreach (var value in values) json.WriteStringValue(value);

@@ -22,39 +22,39 @@ internal static class TimelinePage
 
     public static void Write(TimelineRun run, TextWriter page)
     {
-        var style = Part("timeline.css");
-        var script = string.Concat(Scripts.Select(name => Part(name)));
+        var style = ReadResource("timeline.css");
+        var script = string.Concat(Scripts.Select(name => ReadResource(name)));
         var columns = new EventColumns(run);
-        var html = Part("timeline.html");
+        var template = ReadResource("timeline.html");
         // Copy the template, and replace each {{placeholder}}.
-        var at = 0;
+        var position = 0;
         while (true)
         {
-            var open = html.IndexOf("{{", at, StringComparison.Ordinal);
+            var open = template.IndexOf("{{", position, StringComparison.Ordinal);
             if (open < 0) break;
-            var close = html.IndexOf("}}", open, StringComparison.Ordinal);
-            page.Write(html.AsSpan(at, open - at));
-            page.Write(html[(open + 2)..close] switch
+            var close = template.IndexOf("}}", open, StringComparison.Ordinal);
+            page.Write(template.AsSpan(position, open - position));
+            page.Write(template[(open + 2)..close] switch
             {
-                "script-hash" => Hash(script),
-                "style-hash" => Hash(style),
+                "script-hash" => PolicyHash(script),
+                "style-hash" => PolicyHash(style),
                 "style" => style,
                 "script" => script,
-                "title" => Text($"{run.Scenario.Name}, seed {run.Result.Seed}"),
-                "frame" => Frame(run, columns),
-                "events" => Packed(columns.Write),
-                "changes" => Packed(stream => ChangeColumns.Write(stream, run, columns)),
-                var name => TimelineText.Part(name, run, columns),
+                "title" => HtmlEncode($"{run.Scenario.Name}, seed {run.Result.Seed}"),
+                "frame" => RenderFrameJson(run, columns),
+                "events" => DeflateToBase64(columns.Write),
+                "changes" => DeflateToBase64(stream => ChangeColumns.Write(stream, run, columns)),
+                var name => TimelineText.RenderPart(name, run, columns),
             });
-            at = close + 2;
+            position = close + 2;
         }
 
-        page.Write(html.AsSpan(at));
+        page.Write(template.AsSpan(position));
     }
 
-    public static string Text(string text) => WebUtility.HtmlEncode(text);
+    public static string HtmlEncode(string text) => WebUtility.HtmlEncode(text);
 
-    private static string Frame(TimelineRun run, EventColumns columns)
+    private static string RenderFrameJson(TimelineRun run, EventColumns columns)
     {
         using var bytes = new MemoryStream();
         // The default encoder escapes '<', so the JSON cannot end the HTML element that contains it.
@@ -62,7 +62,7 @@ internal static class TimelinePage
         return Encoding.UTF8.GetString(bytes.ToArray());
     }
 
-    private static string Packed(Action<Stream> write)
+    private static string DeflateToBase64(Action<Stream> write)
     {
         using var bytes = new MemoryStream();
         using (var deflated = new DeflateStream(bytes, CompressionLevel.Optimal, true)) write(deflated);
@@ -70,10 +70,10 @@ internal static class TimelinePage
     }
 
     /// <summary>Returns the hash by which the content security policy allows an inline script or style.</summary>
-    private static string Hash(string text) =>
+    private static string PolicyHash(string text) =>
         $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
 
-    private static string Part(string name)
+    private static string ReadResource(string name)
     {
         var resource = $"Ocf.Cli.Timeline.{name}";
         using var stream = typeof(TimelinePage).Assembly.GetManifestResourceStream(resource);

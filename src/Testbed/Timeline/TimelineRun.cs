@@ -13,7 +13,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
     public long End => Result.VirtualTime.Ticks;
 
     /// <summary>The first claim or invariant that was broken; null if none was.</summary>
-    public BrokenClaim? Broken { get; } = FirstBroken(Result);
+    public BrokenClaim? Broken { get; } = FindFirstBroken(Result);
 
     /// <summary>The command that repeats the run.</summary>
     public string Repeat { get; init; } = new CommandText("sim run", Scenario.FileName).RepeatSeed(Result.Seed);
@@ -22,7 +22,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
     /// <param name="withChanges">
     /// Also record the state changes that each event causes in its node, which is many times slower.
     /// </param>
-    public static TimelineRun Make(Scenario scenario, ulong seed, RunOptions? options = null, bool withChanges = true)
+    public static TimelineRun Record(Scenario scenario, ulong seed, RunOptions? options = null, bool withChanges = true)
     {
         scenario = scenario.For(seed);
         var result = ScenarioRunner.Run(
@@ -36,7 +36,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
             scenario, result, result.Recording ?? throw new InvalidOperationException("the run was not recorded"));
     }
 
-    private static BrokenClaim? FirstBroken(RunResult run)
+    private static BrokenClaim? FindFirstBroken(RunResult run)
     {
         var broken = new List<BrokenClaim>();
         foreach (var claim in run.Claims)
@@ -48,7 +48,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
         if (run.Bug != "")
             broken.Add(new BrokenClaim("a bug of Ocf itself", Kind: null, run.VirtualTime, run.Bug.Split('\n')[0]));
         // The sort is stable, so a scenario's claim precedes a standard invariant that broke at the same moment.
-        return broken.OrderBy(one => one.At).FirstOrDefault();
+        return broken.OrderBy(failure => failure.At).FirstOrDefault();
     }
 }
 

@@ -17,24 +17,24 @@ internal static class TimelineText
     private const int MaxRows = 2000;
 
     /// <summary>Returns the HTML for the template placeholder with the given name.</summary>
-    public static string Part(string name, TimelineRun run, EventColumns columns) => name switch
+    public static string RenderPart(string name, TimelineRun run, EventColumns columns) => name switch
     {
-        "name" => Text(run.Scenario.Name),
-        "summary" => Text(run.Scenario.Summary),
+        "name" => Encode(run.Scenario.Name),
+        "summary" => Encode(run.Scenario.Summary),
         "seed" => run.Result.Seed.ToString(),
-        "repeat" => Text(run.Repeat),
-        "verdict" => Text(Verdict(run)),
+        "repeat" => Encode(run.Repeat),
+        "verdict" => Encode(FormatVerdict(run)),
         "verdict-class" => GetVerdictClass(run),
-        "facts" => Facts(run, columns),
-        "explanation" => Reasons(run),
-        "table" => Table(run),
+        "facts" => RenderFacts(run, columns),
+        "explanation" => RenderExplanation(run),
+        "table" => RenderKeyEvents(run),
         _ => throw new InvalidOperationException($"the page has no part {name}"),
     };
 
-    public static string Verdict(TimelineRun run)
+    public static string FormatVerdict(TimelineRun run)
     {
         if (run.Broken is { } broken)
-            return $"FAILED: {broken.Id} at {Words.Moment(broken.At)}";
+            return $"FAILED: {broken.Id} at {HumanFormat.RunTime(broken.At)}";
         if (!IsHeld(run)) return "undecided";
         return run.Scenario.Expect.Limits.Count == 0
             ? "every claim held"
@@ -49,49 +49,53 @@ internal static class TimelineText
 
     private static bool IsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;
 
-    private static string Facts(TimelineRun run, EventColumns columns)
+    private static string RenderFacts(TimelineRun run, EventColumns columns)
     {
-        var text = $"virtual {Words.Span(run.Result.VirtualTime)}, {Words.Count(run.Result.Events, "event")}";
+        var text =
+            $"virtual {HumanFormat.Duration(run.Result.VirtualTime)}, {HumanFormat.Count(run.Result.Events, "event")}";
         if (columns.KeepEvery > 1)
             text += $"; of the heartbeats, one in {columns.KeepEvery} is on this page";
-        if (columns.From > 0)
-            text += $"; of what came before {Words.Moment(new TimeSpan(columns.From))} only bands and key events are";
+        if (columns.OmittedBefore > 0)
+            text +=
+                $"; of what came before {HumanFormat.RunTime(new TimeSpan(columns.OmittedBefore))} only bands and key events are";
         if (run.Recording.IsCutShort) text += "; the run was too long to be recorded to its end";
-        return Text(text);
+        return Encode(text);
     }
 
-    private static string Reasons(TimelineRun run)
+    private static string RenderExplanation(TimelineRun run)
     {
         if (run.Broken is not { } broken) return "<li>Nothing was broken in this run.</li>";
-        var why = Explanation.Of(run.Scenario, run.Result, broken.Id, broken.Kind, broken.At, broken.Explanation);
+        var explanation =
+            Explanation.Of(run.Scenario, run.Result, broken.Id, broken.Kind, broken.At, broken.Explanation);
         var list = new StringBuilder();
-        foreach (var (index, because) in why.Chain.Index())
-            Add(index == 0 ? "broken" : "because", because.At, because.Node, because.Text, because.Event);
-        foreach (var fault in why.Faults) Add("needs", fault.Since, node: null, fault.Text, fault.Event);
+        foreach (var (index, cause) in explanation.Chain.Index())
+            AppendItem(index == 0 ? "broken" : "because", cause.At, cause.Node, cause.Text, cause.Event);
+        foreach (var fault in explanation.Faults) AppendItem("needs", fault.Since, node: null, fault.Text, fault.Event);
         return list.ToString();
 
-        void Add(string word, TimeSpan at, NodeId? node, string text, long number) => list
-            .Append($"<li class=\"{word}\" data-e=\"{number}\"><b>{word}</b> <time>{Words.Moment(at)}</time> ")
-            .Append($"<i>{Text(node is { } known ? run.Scenario.Cluster.NameOf(known) : "")}</i> ")
-            .Append($"<span>{Text(text)}</span></li>\n");
+        void AppendItem(string label, TimeSpan at, NodeId? node, string text, long number) => list
+            .Append($"<li class=\"{label}\" data-e=\"{number}\"><b>{label}</b> <time>{HumanFormat.RunTime(at)}</time> ")
+            .Append($"<i>{Encode(node is { } known ? run.Scenario.Cluster.NameOf(known) : "")}</i> ")
+            .Append($"<span>{Encode(text)}</span></li>\n");
     }
 
-    private static string Table(TimelineRun run)
+    private static string RenderKeyEvents(TimelineRun run)
     {
         var story = run.Result.Story;
         var rows = new StringBuilder();
-        var first = Math.Max(0, story.Count - MaxRows);
-        if (first > 0)
-            rows.Append($"<tr><td colspan=\"4\">{Words.Count(first, "earlier event")} not shown</td></tr>\n");
-        foreach (var change in story.Skip(first))
+        var skipped = Math.Max(0, story.Count - MaxRows);
+        if (skipped > 0)
+            rows.Append($"<tr><td colspan=\"4\">{HumanFormat.Count(skipped, "earlier event")} not shown</td></tr>\n");
+        foreach (var change in story.Skip(skipped))
         {
-            var node = change.Node is { } one ? run.Scenario.Cluster.NameOf(one) : "";
-            rows.Append($"<tr data-e=\"{change.Number}\"><td>{Words.Moment(new TimeSpan(change.Time))}</td>")
-                .Append($"<td>{Text(node)}</td><td>{Text(change.What.Kind)}</td><td>{Text(change.Text)}</td></tr>\n");
+            var node = change.Node is { } id ? run.Scenario.Cluster.NameOf(id) : "";
+            rows.Append($"<tr data-e=\"{change.Number}\"><td>{HumanFormat.RunTime(new TimeSpan(change.Time))}</td>")
+                .Append(
+                    $"<td>{Encode(node)}</td><td>{Encode(change.What.Kind)}</td><td>{Encode(change.Text)}</td></tr>\n");
         }
 
         return rows.ToString();
     }
 
-    private static string Text(string text) => TimelinePage.Text(text);
+    private static string Encode(string text) => TimelinePage.HtmlEncode(text);
 }

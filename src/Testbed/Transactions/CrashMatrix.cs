@@ -14,51 +14,51 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     public const string VictimOption = "--victim";
 
     /// <summary>The victim's name when the client itself is killed.</summary>
-    private const string OwnProgram = "program";
+    private const string ClientVictim = "program";
 
     /// <summary>The exit code of a process that SIGKILL has ended.</summary>
-    private const int Killed = 137;
+    private const int KilledExitCode = 137;
 
     /// <summary>
     /// How often a crash point is tried. On a busy machine a node may leave the view, which ends the transaction before
     /// the crash point.
     /// </summary>
-    private const int Attempts = 5;
+    private const int MaxAttempts = 5;
 
     private static readonly string[] Victims =
     [
-        OwnProgram, CrashSite.PostgreSql, CrashSite.MariaDb, CrashSite.Coordinator, CrashSite.Participant,
+        ClientVictim, CrashSite.PostgreSql, CrashSite.MariaDb, CrashSite.Coordinator, CrashSite.Participant,
         CrashSite.Member,
     ];
 
     /// <summary>How long a transaction may stay in doubt once its stores run.</summary>
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan InDoubtTimeout = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    private int _last;
+    private int _transactionNumber;
     private int _committed;
-    private TimeSpan _longest;
+    private TimeSpan _longestInDoubt;
 
-    /// <param name="every">
+    /// <param name="stride">
     /// Kill each victim at every Nth crash point. Each victim starts one point later than the previous victim.
     /// </param>
-    public static async Task<int> RunAsync(int every, TextWriter output, CancellationToken stop)
+    public static async Task<int> RunAsync(int stride, TextWriter output, CancellationToken stop)
     {
         using var site = new CrashSite();
         await site.CreateAsync(stop);
         await site.StartNodesAsync(stop);
         var matrix = new CrashMatrix(site, await CrashProgram.OpenAsync(site.Folder, stop), output);
-        await matrix.RunAsync(every, stop);
+        await matrix.RunAsync(stride, stop);
         return ExitCode.Success;
     }
 
-    private async Task RunAsync(int every, CancellationToken stop)
+    private async Task RunAsync(int stride, CancellationToken stop)
     {
         var crashes = 0;
-        foreach (var (first, victim) in Victims.Index())
+        foreach (var (victimIndex, victim) in Victims.Index())
         {
-            for (var moment = first % every; moment < program.Moments.Count; moment += every)
+            for (var moment = victimIndex % stride; moment < program.Moments.Count; moment += stride)
             {
                 await CrashWithRetriesAsync(victim, moment, stop);
                 crashes++;
@@ -67,44 +67,46 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
 
         output.WriteLine(
             $"{crashes} crashes: {_committed} committed in all stores, {crashes - _committed} in none; "
-            + $"in doubt for {Words.Span(_longest)} at most; nothing is left prepared");
+            + $"in doubt for {HumanFormat.Duration(_longestInDoubt)} at most; nothing is left prepared");
     }
 
     private async Task CrashWithRetriesAsync(string victim, int moment, CancellationToken stop)
     {
-        for (var attempt = 1; attempt <= Attempts; attempt++)
-            if (await TryAsync(victim, moment, stop))
+        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
+            if (await TryCrashAsync(victim, moment, stop))
                 return;
         throw new CommandFailure(ExitCode.Undecided, $"no transaction gets to the moment {program.Moments[moment]}");
     }
 
     /// <summary>Runs one transaction, kills the victim at the crash point, recovers, and checks the outcome.</summary>
     /// <returns>False if the transaction ended before the crash point. Its outcome is checked either way.</returns>
-    private async Task<bool> TryAsync(string victim, int moment, CancellationToken stop)
+    private async Task<bool> TryCrashAsync(string victim, int moment, CancellationToken stop)
     {
         await site.StartNodesAsync(stop);
-        _last++;
-        var number = _last.ToString(CultureInfo.InvariantCulture);
+        _transactionNumber++;
+        var number = _transactionNumber.ToString(CultureInfo.InvariantCulture);
         var isNode = victim.Length == 1; // Only the nodes have one-letter names.
-        var point = $"{(isNode ? "node " : "")}{victim} is killed {program.Moments[moment]}";
-        var (isKilled, reported) = await WriteAsync(number, victim, moment, stop);
+        var description = $"{(isNode ? "node " : "")}{victim} is killed {program.Moments[moment]}";
+        var (isKilled, reportedCommit) = await WriteAsync(number, victim, moment, stop);
         // Once a store was asked to commit, the transaction must commit, even if the client died without learning the
         // outcome.
-        if (isKilled && program.Moments[moment].Order == WatchedStore.Commit) reported ??= true;
+        if (isKilled && program.Moments[moment].Operation == WatchedStore.Commit) reportedCommit ??= true;
         await site.StartStoresAsync(stop);
-        var helper = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
-        var doubt = await RecoverAsync(helper, point, stop);
-        var found = await program.FindAsync(number, stop);
-        var isCommitted = found.Count > 0;
-        if (isCommitted && found.Count < program.Stores.Count)
-            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: committed only in {string.Join(" and ", found)}");
+        var recoveryNode = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
+        var timeInDoubt = await RecoverAsync(recoveryNode, description, stop);
+        var committedStores = await program.FindAsync(number, stop);
+        var isCommitted = committedStores.Count > 0;
+        if (isCommitted && committedStores.Count < program.Stores.Count)
+            throw new CommandFailure(
+                ExitCode.ClaimFailed, $"{description}: committed only in {string.Join(" and ", committedStores)}");
         var outcome = isCommitted ? "committed" : "rolled back";
-        if (reported == !isCommitted)
-            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: {outcome}, and the program was told otherwise");
+        if (reportedCommit == !isCommitted)
+            throw new CommandFailure(
+                ExitCode.ClaimFailed, $"{description}: {outcome}, and the program was told otherwise");
         if (!isKilled) return false;
-        output.WriteLine($"{point}: {outcome} within {Words.Span(doubt)}");
+        output.WriteLine($"{description}: {outcome} within {HumanFormat.Duration(timeInDoubt)}");
         if (isCommitted) _committed++;
-        if (doubt > _longest) _longest = doubt;
+        if (timeInDoubt > _longestInDoubt) _longestInDoubt = timeInDoubt;
         return true;
     }
 
@@ -114,7 +116,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     private async Task<(bool IsKilled, bool? Told)> WriteAsync(
         string number, string victim, int moment, CancellationToken stop)
     {
-        if (victim == OwnProgram)
+        if (victim == ClientVictim)
         {
             using var process = new ServerProcess(
                 $"{site.Folder}/program.log",
@@ -123,14 +125,14 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
                     $"{moment}",
                 ]);
             var code = await process.RunAsync(stop);
-            if (code is not (Killed or ExitCode.Success))
+            if (code is not (KilledExitCode or ExitCode.Success))
                 throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LogTail}");
-            return (code == Killed, null);
+            return (code == KilledExitCode, null);
         }
 
         var isKilled = false;
-        var reported = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
-        return (isKilled, reported);
+        var reportedCommit = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
+        return (isKilled, reportedCommit);
 
         void Kill()
         {
@@ -140,23 +142,24 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     }
 
     /// <returns>The time until no transaction was left in doubt.</returns>
-    private async Task<TimeSpan> RecoverAsync(string node, string point, CancellationToken stop)
+    private async Task<TimeSpan> RecoverAsync(string node, string description, CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
-        using var bound = ClientCommand.Limited(Bound, stop);
-        var left = $"node {node} does not answer";
+        using var timeout = ClientCommand.CreateTimeoutSource(InDoubtTimeout, stop);
+        var unresolved = $"node {node} does not answer";
         try
         {
             while (true)
             {
-                left = await program.RecoverAsync(node, bound.Token);
-                if (left is null) return clock.Elapsed;
-                await Task.Delay(Pause, bound.Token);
+                unresolved = await program.RecoverAsync(node, timeout.Token);
+                if (unresolved is null) return clock.Elapsed;
+                await Task.Delay(PollInterval, timeout.Token);
             }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: in doubt after {Words.Span(Bound)}: {left}");
+            throw new CommandFailure(ExitCode.ClaimFailed,
+                $"{description}: in doubt after {HumanFormat.Duration(InDoubtTimeout)}: {unresolved}");
         }
     }
 }

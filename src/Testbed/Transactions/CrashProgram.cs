@@ -22,7 +22,7 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
         new PostgreSqlStore(
             CrashSite.PostgreSql, DataSources.PostgreSql($"{folder}/{CrashSite.PostgreSql}")),
         new MariaDbStore(CrashSite.MariaDb, DataSources.MariaDb($"{folder}/{CrashSite.MariaDb}")),
-        await CrashSite.ClusterAt(folder, CrashSite.Participant).Transactions.OpenNodeStoreAsync(stop),
+        await CrashSite.CreateClient(folder, CrashSite.Participant).Transactions.OpenNodeStoreAsync(stop),
     ]);
 
     /// <summary>Runs a transaction in this process, and kills the process at a crash point.</summary>
@@ -40,7 +40,7 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
     {
         try
         {
-            var transactions = CrashSite.ClusterAt(folder, CrashSite.Coordinator).Transactions;
+            var transactions = CrashSite.CreateClient(folder, CrashSite.Coordinator).Transactions;
             await using var transaction = await transactions.BeginAsync(cancellation: stop);
             foreach (var store in stores)
             {
@@ -83,12 +83,12 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
     /// <returns>A phrase that describes what is still unresolved, or null if nothing is.</returns>
     public async Task<string?> RecoverAsync(string node, CancellationToken stop)
     {
-        var transactions = CrashSite.ClusterAt(folder, node).Transactions;
+        var transactions = CrashSite.CreateClient(folder, node).Transactions;
         try
         {
             foreach (var store in stores) await transactions.RecoverAsync(store, stop);
             if (await transactions.ListAsync(stop) is [var known, ..])
-                return TransactionText.Line(known, DateTimeOffset.UtcNow);
+                return TransactionText.FormatLine(known, DateTimeOffset.UtcNow);
             foreach (var store in stores)
                 if (await store.ListPreparedAsync(stop) is [var branch, ..])
                     return $"{branch} is prepared in {store.Name}";

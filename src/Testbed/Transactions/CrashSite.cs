@@ -22,9 +22,9 @@ internal sealed class CrashSite : IDisposable
     /// <summary>The node that only stores the commit decisions.</summary>
     public const string Member = "c";
 
-    private static readonly string[] Names = [Coordinator, Participant, Member];
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly string[] NodeNames = [Coordinator, Participant, Member];
+    private static readonly TimeSpan JoinTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly Dictionary<string, ServerProcess> _nodes = [];
     private readonly Dictionary<string, DatabaseServer> _databases = [];
@@ -32,7 +32,7 @@ internal sealed class CrashSite : IDisposable
     public string Folder { get; } = Directory.CreateTempSubdirectory("ocf-crash-").FullName;
 
     /// <summary>Returns a client for one node of the site in the given folder.</summary>
-    public static Cluster ClusterAt(string folder, string node) => new($"{folder}/{node}.sock");
+    public static Cluster CreateClient(string folder, string node) => new($"{folder}/{node}.sock");
 
     public async Task CreateAsync(CancellationToken stop)
     {
@@ -44,13 +44,14 @@ internal sealed class CrashSite : IDisposable
         await Task.WhenAll(_databases.Values.Select(database => database.CreateAsync(stop)));
         // Derive the loopback addresses from the process id, so that concurrent runs do not collide.
         var id = Environment.ProcessId;
-        var nodes = Names.Select((name, i) => $"  {name}: {{address: 127.{90 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
+        var nodes =
+            NodeNames.Select((name, i) => $"  {name}: {{address: 127.{90 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
         await File.WriteAllTextAsync(
             $"{Folder}/cluster.yaml",
             $"name: crash\nkey-file: key\nproperties: {{fencing-enabled: false}}\nnodes:\n{string.Concat(nodes)}",
             stop);
         ClusterKey.Create($"{Folder}/key");
-        foreach (var name in Names)
+        foreach (var name in NodeNames)
             _nodes[name] = new ServerProcess($"{Folder}/{name}.log", [
                 Lab.InstalledPrograms.Node, "node", "run", "--config", $"{Folder}/cluster.yaml", "--node", name,
                 "--data", $"{Folder}/{name}", "--socket", $"{Folder}/{name}.sock", "--no-realtime",
@@ -78,11 +79,11 @@ internal sealed class CrashSite : IDisposable
         foreach (var node in _nodes.Values) node.Start();
         var clock = Stopwatch.StartNew();
         foreach (var (name, node) in _nodes)
-            while (!await IsWholeAsync(name, stop))
+            while (!await SeesAllNodesAsync(name, stop))
             {
-                if (clock.Elapsed > Timeout)
+                if (clock.Elapsed > JoinTimeout)
                     throw new CommandFailure(ExitCode.Unavailable, $"node {name} does not join: {node.LogTail}");
-                await Task.Delay(Pause, stop);
+                await Task.Delay(PollInterval, stop);
             }
     }
 
@@ -93,12 +94,12 @@ internal sealed class CrashSite : IDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    private async Task<bool> IsWholeAsync(string node, CancellationToken stop)
+    private async Task<bool> SeesAllNodesAsync(string node, CancellationToken stop)
     {
         try
         {
-            var membership = await ClusterAt(Folder, node).GetMembershipAsync(stop);
-            return membership.IsQuorate && membership.Members.Count == Names.Length;
+            var membership = await CreateClient(Folder, node).GetMembershipAsync(stop);
+            return membership.IsQuorate && membership.Members.Count == NodeNames.Length;
         }
         catch (NodeUnavailableException)
         {

@@ -12,7 +12,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class CrashTestCommand
 {
-    private const string Cluster = """
+    private const string ScenarioText = """
         ocf: 1
         name: crash-test
         summary: Programs append to lists in the stores of three nodes, and a node loses its power.
@@ -31,15 +31,15 @@ internal static class CrashTestCommand
             - {id: nothing-is-left-prepared, that: "up(all) and prepared(all) == 0", within: 1m, hold: 3s}
         """;
 
-    private const int DefaultSteps = 50;
+    private const int DefaultStride = 50;
 
     /// <summary>The virtual time by which all clients have finished, so that later crashes need no testing.</summary>
-    private static readonly TimeSpan Last = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WorkloadEnd = TimeSpan.FromSeconds(10);
 
     public static Command Create(Terminal terminal)
     {
-        var every = NumberOption.Optional(
-            "--every", "N", $"Crash in each Nth step; 1 for all (default: {DefaultSteps}, and 1 with --real)");
+        var every = NumberOption.CreateOptional(
+            "--every", "N", $"Crash in each Nth step; 1 for all (default: {DefaultStride}, and 1 with --real)");
         var real = new Option<bool>("--real")
         {
             Description = "Kill real nodes, a program, a PostgreSQL and a MariaDB, all of which the test starts",
@@ -48,7 +48,7 @@ internal static class CrashTestCommand
         {
             Hidden = true, Arity = new ArgumentArity(3, 3), AllowMultipleArgumentsPerToken = true,
         };
-        var seed = SeedOptions.One();
+        var seed = SeedOptions.CreateSeedOption();
         var command = new Command("crash-test", "Crash nodes amid transactions, and judge what is left")
         {
             every, seed, real, victim,
@@ -62,34 +62,34 @@ internal static class CrashTestCommand
                 return ExitCode.Success;
             }
 
-            var first = parsed.GetValue(seed)?.All().First();
+            var chosenSeed = parsed.GetValue(seed)?.All().First();
             if (!parsed.GetValue(real))
-                return Run(parsed.GetValue(every) ?? DefaultSteps, first ?? 1, terminal, stop);
-            if (first is not null)
+                return Run(parsed.GetValue(every) ?? DefaultStride, chosenSeed ?? 1, terminal, stop);
+            if (chosenSeed is not null)
                 throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");
             return await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop);
         });
         return command;
     }
 
-    private static int Run(int every, ulong seed, Terminal terminal, CancellationToken stop)
+    private static int Run(int stride, ulong seed, Terminal terminal, CancellationToken stop)
     {
-        var scenario = ScenarioReader.Read(Cluster, "crash-test", StandardTestbed.Testbed).Value
+        var scenario = ScenarioReader.Read(ScenarioText, "crash-test", StandardTestbed.Testbed).Value
             ?? throw new InvariantViolation("the scenario of the crash test cannot be read");
         var crashes = 0;
         var steps = 0;
         foreach (var node in scenario.Cluster.AllNodes)
-            for (var step = (long)every; ; step += every, steps++)
+            for (var step = (long)stride; ; step += stride, steps++)
             {
                 stop.ThrowIfCancellationRequested();
                 // Move on to the next node once a crash comes after the workload, or the step yields no crash at all.
-                var isLate = true;
+                var isPastEnd = true;
                 foreach (var (crash, run) in CrashStates.Of(
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))
                 {
                     crashes++;
-                    isLate = run.Story.Any(change =>
-                        change.What is PowerChanged { IsOn: false } && change.Time > Last.Ticks);
+                    isPastEnd = run.Story.Any(change =>
+                        change.What is PowerChanged { IsOn: false } && change.Time > WorkloadEnd.Ticks);
                     if (Failure.FirstOf(run) is not { } failure) continue;
                     terminal.Output.WriteLine(
                         $"{scenario.Cluster.NameOf(node)} loses power in step {step}, disk state {crash.DiskState}: "
@@ -97,7 +97,7 @@ internal static class CrashTestCommand
                     return ExitCode.ClaimFailed;
                 }
 
-                if (isLate) break;
+                if (isPastEnd) break;
             }
 
         terminal.Output.WriteLine(

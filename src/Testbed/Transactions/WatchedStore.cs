@@ -3,16 +3,16 @@ using Ocf.Client;
 namespace Ocf.Cli;
 
 /// <summary>A crash point: the moment before or after a store executes a prepare or a commit.</summary>
-internal readonly record struct CrashMoment(string Store, string Order, bool IsAfter)
+internal readonly record struct CrashMoment(string Store, string Operation, bool IsAfter)
 {
-    public override string ToString() => $"{(IsAfter ? "after" : "before")} the {Order} in {Store}";
+    public override string ToString() => $"{(IsAfter ? "after" : "before")} the {Operation} in {Store}";
 }
 
 /// <summary>
 /// Wraps a store, and invokes a callback before and after each prepare and commit, so that a test can crash a process
 /// there.
 /// </summary>
-internal sealed class WatchedStore(ITransactionStore store, Action<CrashMoment> pass) : ITransactionStore
+internal sealed class WatchedStore(ITransactionStore store, Action<CrashMoment> onCrashPoint) : ITransactionStore
 {
     public const string Prepare = "prepare";
     public const string Commit = "commit";
@@ -31,11 +31,11 @@ internal sealed class WatchedStore(ITransactionStore store, Action<CrashMoment> 
     public Task<bool> RollbackAsync(string branch, CancellationToken cancellation) =>
         store.RollbackAsync(branch, cancellation);
 
-    private async Task<T> WatchAsync<T>(string order, Func<Task<T>> carryOut)
+    private async Task<T> WatchAsync<T>(string operation, Func<Task<T>> execute)
     {
-        pass(new CrashMoment(Name, order, IsAfter: false));
-        var result = await carryOut();
-        pass(new CrashMoment(Name, order, IsAfter: true));
+        onCrashPoint(new CrashMoment(Name, operation, IsAfter: false));
+        var result = await execute();
+        onCrashPoint(new CrashMoment(Name, operation, IsAfter: true));
         return result;
     }
 

@@ -23,8 +23,8 @@ internal sealed class EtcdStore : MeasuredStore
     {
         var peers = string.Join(',', Enumerable.Range(0, Members).Select(i => $"n{i}={Url(i, PeerPort)}"));
         for (var i = 0; i < Members; i++)
-            Start(
-                program, "--name", $"n{i}", "--data-dir", At($"d{i}"), "--initial-cluster", peers,
+            StartServer(
+                program, "--name", $"n{i}", "--data-dir", PathOf($"d{i}"), "--initial-cluster", peers,
                 "--listen-peer-urls", Url(i, PeerPort), "--initial-advertise-peer-urls", Url(i, PeerPort),
                 "--listen-client-urls", Url(i, ClientPort), "--advertise-client-urls", Url(i, ClientPort));
     }
@@ -35,7 +35,7 @@ internal sealed class EtcdStore : MeasuredStore
         return async (key, value, stop) =>
         {
             // A gRPC frame: one byte for "not compressed", four bytes of length, and the PutRequest.
-            byte[] request = [.. Field(number: 1, key), .. Field(number: 2, value)];
+            byte[] request = [.. EncodeField(number: 1, key), .. EncodeField(number: 2, value)];
             using var content = new ByteArrayContent([0, 0, 0, 0, (byte)request.Length, .. request]);
             content.Headers.TryAddWithoutValidation("content-type", "application/grpc");
             using var response = await _http.PostAsync(put, content, stop);
@@ -56,6 +56,6 @@ internal sealed class EtcdStore : MeasuredStore
     /// Encodes a Protocol Buffers string field (wire type 2). The text must have fewer than 128 ASCII characters, so
     /// that its length fits in one byte.
     /// </summary>
-    private static byte[] Field(int number, string text) =>
+    private static byte[] EncodeField(int number, string text) =>
         [(byte)(number << 3 | 2), (byte)text.Length, .. Encoding.ASCII.GetBytes(text)];
 }

@@ -28,11 +28,11 @@ internal abstract class MeasuredStore(string name) : IDisposable
 
     protected static string AddressOf(int member) => $"127.63.1.{member % Members + 1}";
 
-    protected string At(string file) => Path.Combine(_folder.FullName, file);
+    protected string PathOf(string file) => Path.Combine(_folder.FullName, file);
 
-    protected void Start(params string[] command)
+    protected void StartServer(params string[] command)
     {
-        _servers.Add(new ServerProcess(At($"{_servers.Count}.log"), command));
+        _servers.Add(new ServerProcess(PathOf($"{_servers.Count}.log"), command));
         _servers[^1].Start();
     }
 }

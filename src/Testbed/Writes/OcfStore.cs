@@ -15,27 +15,29 @@ internal sealed class OcfStore : MeasuredStore
     public OcfStore()
         : base("Ocf")
     {
-        ClusterKey.Create(At("key"));
+        ClusterKey.Create(PathOf("key"));
         var nodes = Enumerable.Range(0, Members).Select(i => $"n{i}: {{address: {AddressOf(i)}, port: {Port}}}");
-        File.WriteAllText(At("n0.yaml"), $$"""
+        File.WriteAllText(PathOf("n0.yaml"), $$"""
             name: writes
             key-file: key
             nodes: { {{string.Join(", ", nodes)}} }
             properties: {fencing-enabled: false}
             """);
         AgedState.Restore(
-            At("n0.yaml"), Enumerable.Range(0, Members).Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
+            PathOf("n0.yaml"),
+            Enumerable.Range(0, Members).Select(i => ($"n{i}", PathOf($"n{i}.yaml"), PathOf($"d{i}"))));
         // Use the same size of GC generation 0 as './ocf node run' does.
         for (var i = 0; i < Members; i++)
-            Start(
+            StartServer(
                 "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config",
-                At($"n{i}.yaml"), "--node", $"n{i}", "--data", At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime");
+                PathOf($"n{i}.yaml"), "--node", $"n{i}", "--data", PathOf($"d{i}"), "--socket", PathOf($"s{i}"),
+                "--no-realtime");
     }
 
     public Task AgeAsync(CancellationToken stop) =>
-        AgingWork.RunAsync([.. Enumerable.Range(0, Members).Select(ClientOf)], stop);
+        AgingWorkload.RunAsync([.. Enumerable.Range(0, Members).Select(ClientOf)], stop);
 
     public override StoreWriter Connect(int number) => ClientOf(number).State.SetAsync;
 
-    private Cluster ClientOf(int number) => new(At($"s{number % Members}"));
+    private Cluster ClientOf(int number) => new(PathOf($"s{number % Members}"));
 }

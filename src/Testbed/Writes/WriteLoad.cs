@@ -11,14 +11,14 @@ namespace Ocf.Cli;
 internal sealed class WriteLoad(MeasuredStore store, int clients)
 {
     public const int ValueBytes = 100;
-    public const int KeysOfClient = 16;
+    public const int KeysPerClient = 16;
 
     public const string Header = """
         | store | writes/s | slowest and fastest round | p50 | p99 | CPU of servers a write | of clients |
         |---|---|---|---|---|---|---|
         """;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly StoreWriter[] _writers = [.. Enumerable.Range(0, clients).Select(store.Connect)];
@@ -31,24 +31,25 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
     public long Rate => LimitJudge.Percentile([.. _rates.Order()], percentile: 50);
 
     /// <summary>Formats the results as a row of the table that starts with <see cref="Header"/>.</summary>
-    public string Row()
+    public string FormatRow()
     {
         long[] sorted = [.. _latencies.Order()];
-        string At(int percentile) => $"{new TimeSpan(LimitJudge.Percentile(sorted, percentile)).TotalMilliseconds:F1}";
-        return $"| {store.Name} | {Words.Number(Rate)} | {Words.Number(_rates.Min())} to {Words.Number(_rates.Max())} "
-            + $"| {At(50)} ms | {At(99)} ms | {_serverTime.TotalMicroseconds / sorted.Length:F0} us "
+        string LatencyAt(int percentile) =>
+            $"{new TimeSpan(LimitJudge.Percentile(sorted, percentile)).TotalMilliseconds:F1}";
+        return $"| {store.Name} | {HumanFormat.Number(Rate)} | {HumanFormat.Number(_rates.Min())} to {HumanFormat.Number(_rates.Max())} "
+            + $"| {LatencyAt(50)} ms | {LatencyAt(99)} ms | {_serverTime.TotalMicroseconds / sorted.Length:F0} us "
             + $"| {_clientTime.TotalMicroseconds / sorted.Length:F0} us |";
     }
 
     /// <summary>Waits until the store accepts writes, and runs a round that is not measured.</summary>
-    public async Task WarmUpAsync(TimeSpan span, CancellationToken stop)
+    public async Task WarmUpAsync(TimeSpan duration, CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
         while (true)
         {
             try
             {
-                await RunAsync(TimeSpan.Zero, stop);
+                await RunRoundAsync(TimeSpan.Zero, stop);
                 break;
             }
             catch (CommandFailure) when (clock.Elapsed < StartTimeout && !stop.IsCancellationRequested)
@@ -56,42 +57,43 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
                 // A member is not listening yet, or has no leader.
             }
 
-            await Task.Delay(Pause, CancellationToken.None);
+            await Task.Delay(RetryDelay, CancellationToken.None);
         }
 
-        await RunAsync(span, stop);
+        await RunRoundAsync(duration, stop);
     }
 
-    public async Task MeasureAsync(TimeSpan span, CancellationToken stop)
+    public async Task MeasureAsync(TimeSpan duration, CancellationToken stop)
     {
-        var servers = store.ProcessorTime;
-        var own = Environment.CpuUsage.TotalTime;
+        var serverTimeBefore = store.ProcessorTime;
+        var clientTimeBefore = Environment.CpuUsage.TotalTime;
         var clock = Stopwatch.StartNew();
-        var latencies = await RunAsync(span, stop);
+        var latencies = await RunRoundAsync(duration, stop);
         _rates.Add((long)(latencies.Sum(each => each.Count) / clock.Elapsed.TotalSeconds));
-        _serverTime += store.ProcessorTime - servers;
-        _clientTime += Environment.CpuUsage.TotalTime - own;
+        _serverTime += store.ProcessorTime - serverTimeBefore;
+        _clientTime += Environment.CpuUsage.TotalTime - clientTimeBefore;
         _latencies.AddRange(latencies.SelectMany(each => each));
     }
 
-    private async Task<List<long>[]> RunAsync(TimeSpan span, CancellationToken stop)
+    private async Task<List<long>[]> RunRoundAsync(TimeSpan duration, CancellationToken stop)
     {
         try
         {
-            return await Task.WhenAll(Enumerable.Range(0, clients).Select(client => WriteAsync(client, span, stop)));
+            return await Task.WhenAll(
+                Enumerable.Range(0, clients).Select(client => WriteAsync(client, duration, stop)));
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {
             throw new CommandFailure(ExitCode.Interrupted, "interrupted");
         }
-        catch (Exception fault) when (fault
+        catch (Exception exception) when (exception
             is HttpRequestException or TaskCanceledException or NodeUnavailableException or OutcomeUnknownException)
         {
-            throw new CommandFailure(ExitCode.Unavailable, $"{store.Name}: {fault.Message}\n{store.LogTail}");
+            throw new CommandFailure(ExitCode.Unavailable, $"{store.Name}: {exception.Message}\n{store.LogTail}");
         }
     }
 
-    private async Task<List<long>> WriteAsync(int client, TimeSpan span, CancellationToken stop)
+    private async Task<List<long>> WriteAsync(int client, TimeSpan duration, CancellationToken stop)
     {
         var latencies = new List<long>();
         var clock = Stopwatch.StartNew();
@@ -100,10 +102,10 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
             var began = clock.Elapsed;
             var count = latencies.Count;
             // The value is the count, padded with spaces to ValueBytes.
-            await _writers[client]($"bench/{client}/{count % KeysOfClient}", $"{count,ValueBytes}", stop);
+            await _writers[client]($"bench/{client}/{count % KeysPerClient}", $"{count,ValueBytes}", stop);
             latencies.Add((clock.Elapsed - began).Ticks);
         }
-        while (clock.Elapsed < span);
+        while (clock.Elapsed < duration);
         return latencies;
     }
 }

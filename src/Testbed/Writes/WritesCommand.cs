@@ -21,45 +21,47 @@ internal static class WritesCommand
             HelpName = "FILE",
         }.AcceptExistingOnly();
         var clients = NumberOption.Create(
-            "--clients", "N", "How many clients write at once", defaultValue: 64, most: 1000);
+            "--clients", "N", "How many clients write at once", defaultValue: 64, max: 1000);
         var rounds = NumberOption.Create(
-            "--rounds", "N", "How often each store is measured", defaultValue: 5, most: 100);
-        var seconds = NumberOption.Create("--seconds", "SECONDS", "How long a round lasts", defaultValue: 5, most: 60);
+            "--rounds", "N", "How often each store is measured", defaultValue: 5, max: 100);
+        var seconds = NumberOption.Create("--seconds", "SECONDS", "How long a round lasts", defaultValue: 5, max: 60);
         var command = new Command("writes", "Measure durable writes to the replicated state, beside etcd")
         {
             folder, etcd, clients, rounds, seconds,
         };
         command.SetAction(async parsed =>
         {
-            var count = parsed.GetValue(clients);
-            var span = TimeSpan.FromSeconds(parsed.GetValue(seconds));
+            var clientCount = parsed.GetValue(clients);
+            var roundTime = TimeSpan.FromSeconds(parsed.GetValue(seconds));
             using var signals = new HeldSignals(terminal, "stopping the servers");
-            var stop = signals.First;
-            using var ours = new OcfStore();
-            await ours.AgeAsync(stop);
-            using var theirs = parsed.GetValue(etcd) is { } program ? new EtcdStore(program.FullName) : null;
-            WriteLoad[] loads = theirs is null ? [new(ours, count)] : [new(ours, count), new(theirs, count)];
-            foreach (var load in loads) await load.WarmUpAsync(2 * span, stop);
+            var stop = signals.FirstInterrupt;
+            using var ocfStore = new OcfStore();
+            await ocfStore.AgeAsync(stop);
+            using var etcdStore = parsed.GetValue(etcd) is { } program ? new EtcdStore(program.FullName) : null;
+            WriteLoad[] loads = etcdStore is null
+                ? [new(ocfStore, clientCount)]
+                : [new(ocfStore, clientCount), new(etcdStore, clientCount)];
+            foreach (var load in loads) await load.WarmUpAsync(2 * roundTime, stop);
             // Alternate between the stores, so that other work on the machine slows both equally.
             for (var round = 0; round < parsed.GetValue(rounds); round++)
                 foreach (var load in loads)
-                    await load.MeasureAsync(span, stop);
+                    await load.MeasureAsync(roundTime, stop);
             WriteResults(loads, terminal.Output);
             TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "writes.md"), page =>
             {
-                page.WriteLine(Introduction(count, parsed.GetValue(rounds), span));
+                page.WriteLine(Introduction(clientCount, parsed.GetValue(rounds), roundTime));
                 WriteResults(loads, page);
             });
         });
         return command;
     }
 
-    private static string Introduction(int clients, int rounds, TimeSpan span) => $"""
+    private static string Introduction(int clients, int rounds, TimeSpan roundTime) => $"""
         # Durable writes to the replicated state
 
-        Made by `ocf real writes`, in {rounds} rounds of {span.TotalSeconds} s; the rate is that of the median round.
+        Made by `ocf real writes`, in {rounds} rounds of {roundTime.TotalSeconds} s; the rate is that of the median round.
         Three members and {clients} clients share {Environment.ProcessorCount} processors and one disk. The clients are
-        spread over the members. Each writes {WriteLoad.ValueBytes} bytes to one of its {WriteLoad.KeysOfClient} keys,
+        spread over the members. Each writes {WriteLoad.ValueBytes} bytes to one of its {WriteLoad.KeysPerClient} keys,
         and waits until a majority has synced them. Ocf is aged as by `ocf real aging`, encrypts between nodes and
         audits each write. etcd is new, and has its default settings: no TLS, and a history of all revisions. Its
         clients use gRPC over .NET's `HttpClient`.
@@ -69,8 +71,8 @@ internal static class WritesCommand
     private static void WriteResults(WriteLoad[] loads, TextWriter writer)
     {
         writer.WriteLine(WriteLoad.Header);
-        foreach (var load in loads) writer.WriteLine(load.Row());
-        if (loads is [var ours, var theirs])
-            writer.WriteLine($"\nOcf has {(double)ours.Rate / theirs.Rate:F2} times the rate of etcd.");
+        foreach (var load in loads) writer.WriteLine(load.FormatRow());
+        if (loads is [var ocfLoad, var etcdLoad])
+            writer.WriteLine($"\nOcf has {(double)ocfLoad.Rate / etcdLoad.Rate:F2} times the rate of etcd.");
     }
 }

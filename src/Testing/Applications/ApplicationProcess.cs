@@ -63,17 +63,17 @@ internal sealed class ApplicationProcess
     public void Advance()
     {
         if (_node.IsFrozen) return;
-        while (_inputs.TryDequeue(out var input)) Run(input);
+        while (_inputs.TryDequeue(out var input)) RunInput(input);
         if (_bridges.Exists(static bridge => bridge.CanDeliver))
             // Deliver the answers, and drop the bridges whose connections have closed.
-            Run(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
+            RunInput(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
     }
 
-    /// <inheritdoc cref="SerialPool.IsTurnOf"/>
-    public bool MayAct() => _run.Pool.IsTurnOf(this);
+    /// <inheritdoc cref="SerialPool.VerifyCallerIs"/>
+    public bool MayAct() => _run.Pool.VerifyCallerIs(this);
 
     /// <summary>Adds an event of this node to the run's timeline.</summary>
-    public void Report(string kind, string sentence) => _run.World.Report(_node.Id, new Told(kind, sentence));
+    public void Report(string kind, string message) => _run.World.Report(_node.Id, new Told(kind, message));
 
     public void Fail(Exception fault) => _run.Fail($"{NodeName} throws ", fault);
 
@@ -92,7 +92,7 @@ internal sealed class ApplicationProcess
     }
 
     /// <summary>Runs the application's code for one input, and then schedules the requests that it wrote.</summary>
-    private void Run(Action input)
+    private void RunInput(Action input)
     {
         _run.Pool.Run(this, input);
         foreach (var bridge in _bridges)
@@ -117,6 +117,6 @@ internal sealed class ApplicationProcess
             return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: the node does not run"));
         var bridge = new ClientBridge(_run.World, _node, this);
         _bridges.Add(bridge);
-        return Task.FromResult<ITransport>(bridge.End.Peer);
+        return Task.FromResult<ITransport>(bridge.NodeEnd.Peer);
     }
 }

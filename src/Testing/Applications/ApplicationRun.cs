@@ -21,7 +21,7 @@ internal sealed class ApplicationRun
         _application = application;
         _processes = new ApplicationProcess?[world.Nodes.Length];
         _seeds = new Random((int)(seed ^ (seed >> 32)));
-        _store = new StoreServer(world, script, application.Store, NewRandom(), OnWritten);
+        _store = new StoreServer(world, script, application.Store, NewRandom(), OnStoreWritten);
         Pool = pool;
         World = world;
         Script = script;
@@ -51,25 +51,26 @@ internal sealed class ApplicationRun
         for (var i = 0; i < _processes.Length; i++)
         {
             var node = World.Nodes[i];
-            if (_processes[i] is null or { HasEnded: true }) _processes[i] = node.HasBooted ? Start(node) : null;
+            if (_processes[i] is null or { HasEnded: true }) _processes[i] = node.HasBooted ? StartProcess(node) : null;
             _processes[i]?.Advance();
         }
     }
 
     /// <summary>Records the first failure of the run, and ignores later ones.</summary>
-    /// <param name="subject">The text that precedes the exception's description in the failure message.</param>
+    /// <param name="messagePrefix">The text that precedes the exception's description in the failure message.</param>
     /// <param name="fault">What the application or its assertions have thrown.</param>
-    public void Fail(string subject, Exception fault)
+    public void Fail(string messagePrefix, Exception fault)
     {
         if (FailureMessage is not null) return;
-        FailureMessage = subject + Describe(fault);
+        FailureMessage = messagePrefix + Describe(fault);
         Fault = fault;
         // Make the simulator's checkers look at the scenario again, so that they see the failure.
         World.Truth.Changed |= Aspect.Scenario;
     }
 
     /// <summary>Describes the eventual assertion that does not hold yet. Returns null if all hold.</summary>
-    public string? FindMissing() => Judge(_application.CheckEventually) is { } fault ? Describe(fault) : null;
+    public string? DescribeUnmetAssertion() =>
+        RunAssertions(_application.CheckEventually) is { } fault ? Describe(fault) : null;
 
     /// <summary>
     /// Describes an exception without its stack trace, because that depends on the JIT and this text is part of the
@@ -78,20 +79,21 @@ internal sealed class ApplicationRun
     private static string Describe(Exception fault) =>
         $"{fault.GetType().Name}: {fault.Message.ReplaceLineEndings(" ")}";
 
-    private ApplicationProcess Start(SimNode node)
+    private ApplicationProcess StartProcess(SimNode node)
     {
         var process = new ApplicationProcess(this, node, NewRandom());
         process.Start(_application.RunAsync, _store, NewRandom());
         return process;
     }
 
-    private void OnWritten()
+    private void OnStoreWritten()
     {
-        if (FailureMessage is null && Judge(_application.CheckAlways) is { } fault) Fail(subject: "", fault);
+        if (FailureMessage is null && RunAssertions(_application.CheckAlways) is { } fault)
+            Fail(messagePrefix: "", fault);
     }
 
     /// <summary>Runs assertions on the store's history. Returns what they throw, or null if they hold.</summary>
-    private Exception? Judge(Action<StoreHistory> assertions)
+    private Exception? RunAssertions(Action<StoreHistory> assertions)
     {
         try
         {

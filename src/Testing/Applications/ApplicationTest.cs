@@ -24,9 +24,9 @@ public sealed class ApplicationTest<TApplication>
     /// <summary>Runs a scenario with all its seeds.</summary>
     public ApplicationResult Run(string scenario)
     {
-        var report = RunText(ApplicationWorker.Run, scenario);
+        var report = RunWithScenario(ApplicationWorker.RunCommandName, scenario);
         // Repeat the first run in a second process, because some things, such as string hash codes, differ only there.
-        var secondReport = RunText(ApplicationWorker.First, scenario);
+        var secondReport = RunWithScenario(ApplicationWorker.FirstRunCommandName, scenario);
         if (secondReport.FirstHash != report.FirstHash)
             throw new ClusterTestException(NondeterminismException.NotPortable, seed: null);
         return new ApplicationResult(report);
@@ -43,7 +43,7 @@ public sealed class ApplicationTest<TApplication>
     public ExplorationResult Explore(string scenario, int iterations = 100)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(iterations);
-        var report = RunText($"{ApplicationWorker.Explore}{iterations}", scenario);
+        var report = RunWithScenario($"{ApplicationWorker.ExploreCommandPrefix}{iterations}", scenario);
         return new ExplorationResult(report.Runs, report.IsExhausted);
     }
 
@@ -51,26 +51,26 @@ public sealed class ApplicationTest<TApplication>
     /// <exception cref="ClusterTestException">The run fails again.</exception>
     /// <exception cref="ScenarioException">The file is not a trace, or does not match the current code.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    public void Replay(string path) => RunInput(ApplicationWorker.Replay, File.ReadAllBytes(path));
+    public void Replay(string path) => RunWithInput(ApplicationWorker.ReplayCommandName, File.ReadAllBytes(path));
 
     /// <summary>
     /// Builds the command line of the worker process. The worker loads the test's dependencies, so it needs the test's
     /// deps.json and runtimeconfig.json.
     /// </summary>
-    private static string[] WorkerCommand()
+    private static string[] BuildWorkerCommandLine()
     {
-        var tests = typeof(TApplication).Assembly.Location;
-        var folder = Path.GetDirectoryName(tests) ?? "";
+        var testAssemblyPath = typeof(TApplication).Assembly.Location;
+        var folder = Path.GetDirectoryName(testAssemblyPath) ?? "";
         var candidates = (AppContext.GetData("APP_CONTEXT_DEPS_FILES") as string ?? "").Split(';')
-            .Prepend(Path.ChangeExtension(tests, ".deps.json"));
-        var dependencies = candidates.FirstOrDefault(file => File.Exists(RuntimeConfigOf(file)))
+            .Prepend(Path.ChangeExtension(testAssemblyPath, ".deps.json"));
+        var depsFile = candidates.FirstOrDefault(file => File.Exists(RuntimeConfigOf(file)))
             ?? throw new InvalidOperationException($"{folder} has no runtimeconfig.json; build the tests as a program");
         // The runtime's directory is ROOT/shared/Microsoft.NETCore.App/VERSION, and the dotnet host is in ROOT.
-        var root = Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
-        var host = Path.GetFullPath(Path.Combine(root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
+        var dotnetRoot = Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
+        var host = Path.GetFullPath(Path.Combine(dotnetRoot, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
         return
         [
-            host, "exec", "--runtimeconfig", RuntimeConfigOf(dependencies), "--depsfile", dependencies,
+            host, "exec", "--runtimeconfig", RuntimeConfigOf(depsFile), "--depsfile", depsFile,
             typeof(ApplicationWorker).Assembly.Location,
             typeof(TApplication).Assembly.GetName().Name ?? "",
             typeof(TApplication).FullName ?? "",
@@ -81,11 +81,11 @@ public sealed class ApplicationTest<TApplication>
             Path.ChangeExtension(Path.ChangeExtension(file, null), ".runtimeconfig.json");
     }
 
-    private WorkerReport RunText(string command, string scenario) =>
-        RunInput(command, System.Text.Encoding.UTF8.GetBytes(scenario));
+    private WorkerReport RunWithScenario(string command, string scenario) =>
+        RunWithInput(command, System.Text.Encoding.UTF8.GetBytes(scenario));
 
     /// <summary>Runs a worker on a scenario or trace, and throws if its report contains a failure.</summary>
-    private WorkerReport RunInput(string command, byte[] input)
+    private WorkerReport RunWithInput(string command, byte[] input)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-application-");
         try
@@ -96,10 +96,12 @@ public sealed class ApplicationTest<TApplication>
             if (report.Failure is null) return report;
             var failure = report.Failure.Replace(inputFile, "the scenario");
             if (report.IsBadInput) throw new ScenarioException(failure);
-            var again = command == ApplicationWorker.Run ? ApplicationWorker.Run : ApplicationWorker.Replay;
-            var words = WorkerCommand().Select(word => word.Contains(' ') ? $"\"{word}\"" : word);
+            var debugCommand = command == ApplicationWorker.RunCommandName
+                ? ApplicationWorker.RunCommandName
+                : ApplicationWorker.ReplayCommandName;
+            var words = BuildWorkerCommandLine().Select(word => word.Contains(' ') ? $"\"{word}\"" : word);
             var advice = "To debug, start this under a debugger, with the scenario or trace in FILE:\n"
-                + $"{string.Join(' ', words)} {again} FILE .";
+                + $"{string.Join(' ', words)} {debugCommand} FILE .";
             throw new ClusterTestException($"{failure}\n{advice}", report.Seed);
         }
         finally
@@ -110,11 +112,12 @@ public sealed class ApplicationTest<TApplication>
 
     private WorkerReport RunWorker(string command, string inputFile, string reportFile)
     {
-        string[] words = [.. WorkerCommand(), command, inputFile, Path.GetFullPath(FailureFolder), reportFile];
-        var start = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardError = true };
+        string[] words = [.. BuildWorkerCommandLine(), command, inputFile, Path.GetFullPath(FailureFolder), reportFile];
+        var startInfo = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardError = true };
         // Only one thread of the worker runs at a time, so spin-waiting would waste processor time.
-        start.Environment["DOTNET_PROCESSOR_COUNT"] = "1";
-        using var worker = Process.Start(start) ?? throw new InvalidOperationException($"{words[0]} does not start");
+        startInfo.Environment["DOTNET_PROCESSOR_COUNT"] = "1";
+        using var worker =
+            Process.Start(startInfo) ?? throw new InvalidOperationException($"{words[0]} does not start");
         var errors = worker.StandardError.ReadToEnd();
         worker.WaitForExit();
         var report = File.Exists(reportFile)

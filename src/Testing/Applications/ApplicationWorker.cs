@@ -13,14 +13,14 @@ namespace Ocf.Testing;
 /// </summary>
 internal static class ApplicationWorker
 {
-    public const string Run = "run";
-    public const string Replay = "replay";
+    public const string RunCommandName = "run";
+    public const string ReplayCommandName = "replay";
 
     /// <summary>The command that performs only the first run, to compare its hash with another process's.</summary>
-    public const string First = "first";
+    public const string FirstRunCommandName = "first";
 
     /// <summary>The prefix of the explore command, which is followed by the number of iterations.</summary>
-    public const string Explore = "explore=";
+    public const string ExploreCommandPrefix = "explore=";
 
     /// <summary>One run in this many is executed twice, to check that it is deterministic.</summary>
     private const int RepeatInterval = 50;
@@ -29,7 +29,8 @@ internal static class ApplicationWorker
 
     private static int Main(string[] arguments)
     {
-        if (arguments is not [var assembly, var typeName, var command, var input, var folder, .. var reportFile])
+        if (arguments
+            is not [var assembly, var typeName, var command, var inputFile, var failureFolder, .. var reportFile])
         {
             Console.Error.WriteLine("usage: Ocf.Testing.dll ASSEMBLY TYPE run|replay|explore=N FILE FOLDER [REPORT]");
             return UsageExitCode;
@@ -37,8 +38,8 @@ internal static class ApplicationWorker
 
         var type = Assembly.Load(assembly).GetType(typeName, throwOnError: true);
         using var pool = new SerialPool();
-        var application = new ApplicationSlice(() => Create(type), pool);
-        var report = TryRun(application, pool, command, input, folder);
+        var application = new ApplicationSlice(() => CreateApplication(type), pool);
+        var report = TryRun(application, pool, command, inputFile, failureFolder);
         if (reportFile is [var path]) File.WriteAllText(path, JsonSerializer.Serialize(report));
         else Console.WriteLine(report.Failure ?? "held");
         // The application may have started a thread that would keep the process alive.
@@ -46,27 +47,28 @@ internal static class ApplicationWorker
         return 0;
     }
 
-    private static ISimulatedApplication Create(Type? type) =>
+    private static ISimulatedApplication CreateApplication(Type? type) =>
         type is not null && Activator.CreateInstance(type, nonPublic: true) is ISimulatedApplication application
             ? application
             : throw new ArgumentException($"{type} is no {nameof(ISimulatedApplication)}", nameof(type));
 
     /// <summary>Executes the command, and turns each expected kind of failure into a report.</summary>
     private static WorkerReport TryRun(
-        ApplicationSlice application, SerialPool pool, string command, string input, string folder)
+        ApplicationSlice application, SerialPool pool, string command, string inputFile, string failureFolder)
     {
         try
         {
-            if (command == First) return RunFirst(application, input);
-            return command.StartsWith(Explore, StringComparison.Ordinal)
-                ? Search(application, pool, command[Explore.Length..], input, folder)
-                : RunCommand(application, command, input, folder);
+            if (command == FirstRunCommandName) return RunFirst(application, inputFile);
+            return command.StartsWith(ExploreCommandPrefix, StringComparison.Ordinal)
+                ? RunExploration(application, pool, command[ExploreCommandPrefix.Length..], inputFile, failureFolder)
+                : RunOrReplay(application, command, inputFile, failureFolder);
         }
         catch (ClusterTestException failure)
         {
             // The application's latest exception belongs to this failure, because the failing run was executed last.
-            var place = application.Fault?.StackTrace is { } stack ? $"\nThe exception was thrown\n{stack}\n" : "";
-            return new WorkerReport { Failure = failure.Message + place, Seed = failure.Seed };
+            var stackTraceText =
+                application.Fault?.StackTrace is { } stack ? $"\nThe exception was thrown\n{stack}\n" : "";
+            return new WorkerReport { Failure = failure.Message + stackTraceText, Seed = failure.Seed };
         }
         catch (NondeterminismException fault)
         {
@@ -79,49 +81,50 @@ internal static class ApplicationWorker
         }
     }
 
-    private static WorkerReport RunFirst(ApplicationSlice application, string input)
+    private static WorkerReport RunFirst(ApplicationSlice application, string inputFile)
     {
-        var scenario = new ClusterTest(application.Slice).Read(File.ReadAllText(input));
+        var scenario = new ClusterTest(application.Slice).Read(File.ReadAllText(inputFile));
         return new WorkerReport { FirstHash = ScenarioRunner.Run(scenario, scenario.Seeds.All().First()).TraceHash };
     }
 
-    private static WorkerReport RunCommand(ApplicationSlice application, string command, string input, string folder)
+    private static WorkerReport RunOrReplay(
+        ApplicationSlice application, string command, string inputFile, string failureFolder)
     {
         var report = new WorkerReport();
         var test = new ClusterTest(application.Slice)
         {
-            FailureFolder = folder,
+            FailureFolder = failureFolder,
             OnRun = (scenario, run) =>
             {
                 EnsureFinished(application, scenario, run);
-                report = Add(report, scenario, run);
+                report = AddRunToReport(report, scenario, run);
             },
         };
-        if (command == Replay) test.Replay(input);
-        else test.RunFile(input);
+        if (command == ReplayCommandName) test.Replay(inputFile);
+        else test.RunFile(inputFile);
         return report;
     }
 
-    private static WorkerReport Search(
-        ApplicationSlice application, SerialPool pool, string iterations, string input, string folder)
+    private static WorkerReport RunExploration(
+        ApplicationSlice application, SerialPool pool, string iterations, string inputFile, string failureFolder)
     {
         var test = new ClusterTest(application.Slice)
         {
-            FailureFolder = folder,
+            FailureFolder = failureFolder,
             Search = new CoyoteSearch(Reordering.DefaultSlot)
             {
                 Iterations = int.Parse(iterations, CultureInfo.InvariantCulture),
             },
         };
-        var text = File.ReadAllText(input);
+        var text = File.ReadAllText(inputFile);
         // Coyote starts timers of its own, so one ordinary run checks the determinism first.
         var scenario = test.Read(text);
         var first = ScenarioRunner.Run(scenario, scenario.Seeds.All().First());
         EnsureFinished(application, scenario, first);
         // Called only for its determinism check, which always repeats the first run of a report.
-        Add(new WorkerReport(), scenario, first);
+        AddRunToReport(new WorkerReport(), scenario, first);
         pool.AllowsRealTimers = true;
-        var explored = ThreadPerTask.Run(() => test.Explore(text));
+        var explored = ThreadPerTaskScheduler.Run(() => test.Explore(text));
         return new WorkerReport { Runs = explored.Runs, IsExhausted = explored.IsExhausted };
     }
 
@@ -131,7 +134,7 @@ internal static class ApplicationWorker
     /// </summary>
     private static void EnsureFinished(ApplicationSlice application, Scenario scenario, RunResult run)
     {
-        if (run.Verdict == Verdict.Held && application.FindMissing() is { } missing)
+        if (run.Verdict == Verdict.Held && application.DescribeUnmetAssertion() is { } missing)
             throw new ClusterTestException(
                 $"{scenario.Name}: the run with seed {run.Seed} has ended before CheckEventually held; set a 'limit' "
                 + $"that is well beyond the last fault: {missing}",
@@ -142,10 +145,10 @@ internal static class ApplicationWorker
     /// Adds a run to the report, and repeats some runs to check determinism. A failed run is always repeated, because
     /// the shrinker relies on it being reproducible.
     /// </summary>
-    private static WorkerReport Add(WorkerReport report, Scenario scenario, RunResult run)
+    private static WorkerReport AddRunToReport(WorkerReport report, Scenario scenario, RunResult run)
     {
-        var isChecked = report.Runs % RepeatInterval == 0 || run.Verdict == Verdict.Failed;
-        if (isChecked && ScenarioRunner.Run(scenario, run.Seed).TraceHash != run.TraceHash)
+        var shouldRepeat = report.Runs % RepeatInterval == 0 || run.Verdict == Verdict.Failed;
+        if (shouldRepeat && ScenarioRunner.Run(scenario, run.Seed).TraceHash != run.TraceHash)
             throw new NondeterminismException(NondeterminismException.NotRepeated);
         return report with
         {

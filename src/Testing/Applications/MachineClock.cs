@@ -10,7 +10,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
     : TimeProvider
 {
     /// <summary>How often a timer checks whether a frozen clock is running again.</summary>
-    private const long FrozenInterval = 100 * TimeSpan.TicksPerMillisecond;
+    private const long FrozenCheckInterval = 100 * TimeSpan.TicksPerMillisecond;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -29,22 +29,22 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
     }
 
     /// <summary>
-    /// Schedules a timer to fire when the machine's clock reads <paramref name="due"/>. Schedules it again if the clock
-    /// is not there yet by then, as when it is frozen.
+    /// Schedules a timer to fire when the machine's clock reads <paramref name="dueTimestamp"/>. Schedules it again if
+    /// the clock is not there yet by then, as when it is frozen.
     /// </summary>
-    private void Schedule(VirtualTimer timer, long version, long due)
+    private void Schedule(VirtualTimer timer, long version, long dueTimestamp)
     {
-        var delay = clock.IsFrozen ? FrozenInterval : clock.WhenShows(due) - world.Simulation.Now;
+        var delay = clock.IsFrozen ? FrozenCheckInterval : clock.WhenShows(dueTimestamp) - world.Simulation.Now;
         // Always let some time pass, so that a loop with very short delays cannot keep simulated time from advancing.
         script.After(Math.Max(delay, TimeSpan.TicksPerMicrosecond), () =>
         {
             if (timer.Version != version || process.HasEnded) return;
-            if (GetTimestamp() < due) Schedule(timer, version, due);
+            if (GetTimestamp() < dueTimestamp) Schedule(timer, version, dueTimestamp);
             else process.Post(() => timer.Fire(version));
         });
     }
 
-    private void Start(VirtualTimer timer, TimeSpan dueTime)
+    private void StartTimer(VirtualTimer timer, TimeSpan dueTime)
     {
         if (process.MayAct()) Schedule(timer, timer.Version, GetTimestamp() + dueTime.Ticks);
     }
@@ -63,7 +63,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
             if (_isDisposed) return false;
             Version++;
             _period = period;
-            if (dueTime != Timeout.InfiniteTimeSpan) clock.Start(this, dueTime);
+            if (dueTime != Timeout.InfiniteTimeSpan) clock.StartTimer(this, dueTime);
             return true;
         }
 

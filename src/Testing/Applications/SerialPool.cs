@@ -17,7 +17,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(500);
 
-    private readonly SemaphoreSlim _empty = new(0);
+    private readonly SemaphoreSlim _poolDrained = new(0);
     private Action? _input;
     private volatile Thread? _worker;
     private volatile string? _violation;
@@ -30,7 +30,8 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
             throw new InvalidOperationException(
                 "the thread pool cannot be limited; remove its settings from the test's runtime configuration");
-        ClientEnvironment.Simulate(new CurrentClock(this), () => Running.ClientRandom, fault => Current?.Fail(fault));
+        ClientEnvironment.Simulate(
+            new CurrentClock(this), () => RequiredCurrent.ClientRandom, fault => Current?.Fail(fault));
         // The exception of an 'async void' method or a callback would end the process.
         ExceptionHandling.SetUnhandledExceptionHandler(fault =>
         {
@@ -46,7 +47,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     public bool AllowsRealTimers { get; set; }
 
     /// <summary>Like <see cref="Current"/>, but records a violation and throws if no input is being handled.</summary>
-    private ApplicationProcess Running
+    private ApplicationProcess RequiredCurrent
     {
         get
         {
@@ -56,28 +57,28 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    public void Dispose() => _empty.Dispose();
+    public void Dispose() => _poolDrained.Dispose();
 
     /// <summary>Runs an input of that application, and all work that follows from it without a wait.</summary>
     /// <exception cref="NondeterminismException">The application has escaped from the simulator.</exception>
     public void Run(ApplicationProcess process, Action input)
     {
-        var realTimers = Timer.ActiveCount;
+        var realTimersBefore = Timer.ActiveCount;
         Current = process;
         _input = input;
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
         WaitUntilEmpty();
         Current = null;
-        if (Timer.ActiveCount > realTimers && !AllowsRealTimers)
+        if (Timer.ActiveCount > realTimersBefore && !AllowsRealTimers)
             throw new NondeterminismException($"on {process.NodeName} {NondeterminismException.RealTimer}");
-        if (_violation is { } intrusion) throw new NondeterminismException(intrusion);
+        if (_violation is { } violation) throw new NondeterminismException(violation);
     }
 
     /// <summary>
     /// Whether the calling code belongs to this process and runs while its input is being handled. If not, the
     /// violation is recorded, and the next input fails the test.
     /// </summary>
-    public bool IsTurnOf(ApplicationProcess process)
+    public bool VerifyCallerIs(ApplicationProcess process)
     {
         var isWorker = Current is not null && Thread.CurrentThread == _worker;
         if (isWorker && Current == process) return true;
@@ -96,14 +97,14 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         {
             // Queue this item again behind the work that the input has caused, until none is left.
             if (ThreadPool.PendingWorkItemCount > 0) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
-            else _empty.Release();
+            else _poolDrained.Release();
         }
     }
 
     private void WaitUntilEmpty()
     {
         var blockedChecks = 0;
-        for (var checks = 1; !_empty.Wait(CheckInterval); checks++)
+        for (var checks = 1; !_poolDrained.Wait(CheckInterval); checks++)
         {
             if (Debugger.IsAttached) continue;
             var isBlocked = _worker?.ThreadState.HasFlag(System.Threading.ThreadState.WaitSleepJoin) == true;
@@ -121,11 +122,11 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     {
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-        public override long GetTimestamp() => pool.Running.Clock.GetTimestamp();
+        public override long GetTimestamp() => pool.RequiredCurrent.Clock.GetTimestamp();
 
-        public override DateTimeOffset GetUtcNow() => pool.Running.Clock.GetUtcNow();
+        public override DateTimeOffset GetUtcNow() => pool.RequiredCurrent.Clock.GetUtcNow();
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            pool.Running.Clock.CreateTimer(callback, state, dueTime, period);
+            pool.RequiredCurrent.Clock.CreateTimer(callback, state, dueTime, period);
     }
 }

@@ -42,9 +42,10 @@ public sealed class SimulatedStore
         string key, string? expected, string value, ulong? token = null, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(value);
-        var found = await SendAsync("compare-and-set", key, token, old => old == expected ? value : null, cancellation)
-            .ConfigureAwait(false);
-        return found == expected;
+        var previous =
+            await SendAsync("compare-and-set", key, token, old => old == expected ? value : null, cancellation)
+                .ConfigureAwait(false);
+        return previous == expected;
     }
 
     /// <summary>Adds an amount to the number stored under a key. A missing key counts as zero.</summary>

@@ -28,34 +28,36 @@ internal sealed class StoreServer(World world, Script script, StoreOptions optio
     /// How long a client waits for a reply. This exceeds the longest round trip, so a timed-out request cannot take
     /// effect after its retry.
     /// </summary>
-    private long Timeout => TimeSpan.TicksPerSecond + 2 * options.MaxDelay.Ticks;
+    private long TimeoutTicks => TimeSpan.TicksPerSecond + 2 * options.MaxDelay.Ticks;
 
     public void Send(StoreRequest request)
     {
         // One draw decides both kinds of loss: half of the lost operations lose the request, and half the reply.
-        var luck = random.NextDouble();
-        var isLost = luck < options.LossRate;
+        var draw = random.NextDouble();
+        var isLost = draw < options.LossRate;
         if (isLost)
             script.After(
-                Timeout, () => Answer(request, found: null, new TimeoutException($"the {request} has timed out")));
-        var isRequestLost = luck < options.LossRate / 2;
+                TimeoutTicks,
+                () => PostReply(request, previousValue: null, new TimeoutException($"the {request} has timed out")));
+        var isRequestLost = draw < options.LossRate / 2;
         if (isRequestLost) request.Sender.Report("store", $"sends a {request}, which is lost");
-        else script.After(DrawDelay(), () => Serve(request, losesReply: isLost));
+        else script.After(DrawDelayTicks(), () => Serve(request, losesReply: isLost));
     }
 
-    private static void Answer(StoreRequest request, string? found, Exception? fault) => request.Sender.Post(() =>
-    {
-        if (fault is null) request.Reply.SetResult(found);
-        else request.Reply.SetException(fault);
-    });
+    private static void PostReply(StoreRequest request, string? previousValue, Exception? fault) =>
+        request.Sender.Post(() =>
+        {
+            if (fault is null) request.Reply.SetResult(previousValue);
+            else request.Reply.SetException(fault);
+        });
 
     private void Serve(StoreRequest request, bool losesReply)
     {
-        var found = History.Values.GetValueOrDefault(request.Key);
+        var previousValue = History.Values.GetValueOrDefault(request.Key);
         Exception? refusal = null;
         try
         {
-            Apply(request, found, losesReply);
+            Apply(request, previousValue, losesReply);
         }
         catch (Exception fault) when (fault is StaleTokenException or FormatException or OverflowException)
         {
@@ -63,10 +65,10 @@ internal sealed class StoreServer(World world, Script script, StoreOptions optio
             refusal = fault;
         }
 
-        if (!losesReply) script.After(DrawDelay(), () => Answer(request, found, refusal));
+        if (!losesReply) script.After(DrawDelayTicks(), () => PostReply(request, previousValue, refusal));
     }
 
-    private void Apply(StoreRequest request, string? found, bool losesReply)
+    private void Apply(StoreRequest request, string? previousValue, bool losesReply)
     {
         if (request.Token is { } token)
         {
@@ -74,12 +76,12 @@ internal sealed class StoreServer(World world, Script script, StoreOptions optio
             _greatestToken = token;
         }
 
-        if (request.Change(found) is not { } value) return;
+        if (request.Change(previousValue) is not { } value) return;
         History.Apply(new StoreWrite(new TimeSpan(world.Simulation.Now), request.Sender.NodeName, request.Key, value));
         var loss = losesReply ? ", and the reply is lost" : "";
         request.Sender.Report("store", $"stores {request.Key} = {value}{loss}");
         onWritten();
     }
 
-    private long DrawDelay() => 1 + random.NextInt64(options.MaxDelay.Ticks);
+    private long DrawDelayTicks() => 1 + random.NextInt64(options.MaxDelay.Ticks);
 }

@@ -20,24 +20,25 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     /// </summary>
     private const int BufferBytes = 200 << 10;
 
-    private const string NoFile = "a test cluster has no cluster file: give its configuration to its constructor";
+    private const string NoClusterFileMessage =
+        "a test cluster has no cluster file: give its configuration to its constructor";
 
     private readonly SimConnection _connection = node.Clients.Open(world, node, ClientAccess.Administer);
-    private readonly Queue<ClientAsk?> _asks = new();
-    private bool _hasClientGone;
+    private readonly Queue<ClientAsk?> _requests = new();
+    private bool _isClientDisconnected;
 
     /// <summary>The node's end of the connection. Its peer is the client's end.</summary>
-    public MemoryTransport End { get; } = new();
+    public MemoryTransport NodeEnd { get; } = new();
 
     public object Owner => owner;
 
     /// <summary>Queues a request for <see cref="Exchange"/>. Null stands for bytes that cannot be decoded.</summary>
-    public void OnAsked(ClientAsk? ask) => _asks.Enqueue(ask);
+    public void EnqueueRequest(ClientAsk? request) => _requests.Enqueue(request);
 
-    public void OnClientGone() => _hasClientGone = true;
+    public void OnClientDisconnected() => _isClientDisconnected = true;
 
     /// <summary>Whether <see cref="DeliverAnswers"/> has something to do.</summary>
-    public bool CanDeliver => _connection.HasAnswer ? End.Peer.Unread < BufferBytes : _connection.HasEnded;
+    public bool CanDeliver => _connection.HasAnswer ? NodeEnd.Peer.UnreadBytes < BufferBytes : _connection.HasEnded;
 
     /// <summary>
     /// Reads the requests that the client has written. This is the polling alternative to a listening task.
@@ -46,16 +47,16 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     public Action? ReadRequests(Codec codec)
     {
         // True only the first time that the end of the connection is noticed.
-        var isGone = !_hasClientGone && End.HasEnded;
-        if (End.Unread == 0 && !isGone) return null;
-        var asks = new List<ClientAsk?>();
-        while (End.TryReadFrame() is { } frame)
-            asks.Add(ClientFrames.TryDecode<ClientAsk>(frame, codec, out var ask) ? ask : null);
-        _hasClientGone |= isGone;
+        var hasJustDisconnected = !_isClientDisconnected && NodeEnd.HasEnded;
+        if (NodeEnd.UnreadBytes == 0 && !hasJustDisconnected) return null;
+        var requests = new List<ClientAsk?>();
+        while (NodeEnd.TryReadFrame() is { } frame)
+            requests.Add(ClientFrames.TryDecode<ClientAsk>(frame, codec, out var request) ? request : null);
+        _isClientDisconnected |= hasJustDisconnected;
         return () =>
         {
-            foreach (var ask in asks) _connection.Send(ask);
-            if (isGone) _connection.End();
+            foreach (var request in requests) _connection.Send(request);
+            if (hasJustDisconnected) _connection.End();
         };
     }
 
@@ -75,29 +76,30 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     {
         // A frozen node must not even refuse a request, because the client would conclude that it is alive.
         if (node.IsFrozen && !_connection.HasEnded) return true;
-        while (_asks.TryDequeue(out var ask))
+        while (_requests.TryDequeue(out var request))
         {
-            if (ask?.Request is GetConfiguration or ChangeConfiguration)
-                Write(new ClientTold(ask.Call, ClientStatus.Invalid, NoFile, Standing: default, IsLast: true));
-            else _connection.Send(ask);
+            if (request?.Request is GetConfiguration or ChangeConfiguration)
+                Write(new ClientTold(
+                    request.Call, ClientStatus.Invalid, NoClusterFileMessage, Standing: default, IsLast: true));
+            else _connection.Send(request);
         }
 
         WriteAnswers();
-        if (!_hasClientGone && !_connection.HasEnded) return true;
+        if (!_isClientDisconnected && !_connection.HasEnded) return true;
         Close();
         return false;
     }
 
     private void WriteAnswers()
     {
-        while (End.Peer.Unread < BufferBytes && _connection.Read() is { } response) Write(response);
+        while (NodeEnd.Peer.UnreadBytes < BufferBytes && _connection.Read() is { } response) Write(response);
     }
 
     private void Close()
     {
         node.Clients.Close(_connection);
-        End.Break();
+        NodeEnd.Break();
     }
 
-    private void Write(ClientTold response) => End.TryWrite(ClientFrames.Encode(response));
+    private void Write(ClientTold response) => NodeEnd.TryWrite(ClientFrames.Encode(response));
 }

@@ -18,14 +18,14 @@ internal sealed class LiveWorld : IDisposable
     /// The most virtual time that one step of the loop may advance. If the simulation caught up after a pause of this
     /// process, as in a debugger, a lock would pass to another client at the same instant as its holder is notified.
     /// </summary>
-    private const long MaxStride = 10 * TimeSpan.TicksPerMillisecond;
+    private const long MaxStepTicks = 10 * TimeSpan.TicksPerMillisecond;
 
     private readonly object _gate = new();
     private readonly World _world;
     private readonly Codec _codec;
     private readonly List<ClientBridge> _bridges = [];
     private readonly Thread _thread;
-    private Exception? _bug;
+    private Exception? _unhandledException;
     private bool _isDisposed;
 
     /// <param name="world">A world that has not been started yet.</param>
@@ -64,15 +64,15 @@ internal sealed class LiveWorld : IDisposable
         {
             EnsureRunning();
             change(_world);
-            Exchange();
+            ExchangeMessages();
             Monitor.Pulse(_gate);
         }
     }
 
     /// <summary>Breaks all the connections of one client.</summary>
-    public void Drop(object owner) => Change(_ =>
+    public void Disconnect(object owner) => Change(_ =>
     {
-        foreach (var bridge in _bridges.Where(each => each.Owner == owner)) bridge.End.Break();
+        foreach (var bridge in _bridges.Where(each => each.Owner == owner)) bridge.NodeEnd.Break();
     });
 
     /// <inheritdoc cref="Dialer"/>
@@ -84,15 +84,16 @@ internal sealed class LiveWorld : IDisposable
             var node = _world.Nodes[id.Index];
             var name = _world.Configuration.NameOf(id);
             // Report a refusal, because clients would wait for an unavailable node until the process ends.
-            if (_isDisposed || _bug is not null)
+            if (_isDisposed || _unhandledException is not null)
                 return Task.FromException<ITransport>(
-                    new RequestRefusedException($"{name}: the test cluster has ended: {_bug?.Message ?? "disposed"}"));
+                    new RequestRefusedException(
+                        $"{name}: the test cluster has ended: {_unhandledException?.Message ?? "disposed"}"));
             if (!node.IsRunning)
                 return Task.FromException<ITransport>(new NodeUnavailableException($"{name}: the node does not run"));
             var bridge = new ClientBridge(_world, node, owner);
             _bridges.Add(bridge);
             _ = ListenAsync(bridge);
-            return Task.FromResult<ITransport>(bridge.End.Peer);
+            return Task.FromResult<ITransport>(bridge.NodeEnd.Peer);
         }
     }
 
@@ -106,18 +107,19 @@ internal sealed class LiveWorld : IDisposable
         }
 
         _thread.Join();
-        EnsureNoBug();
+        ThrowIfCrashed();
     }
 
     private void EnsureRunning()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, typeof(TestCluster));
-        EnsureNoBug();
+        ThrowIfCrashed();
     }
 
-    private void EnsureNoBug()
+    private void ThrowIfCrashed()
     {
-        if (_bug is not null) throw new InvalidOperationException("a bug has ended the test cluster", _bug);
+        if (_unhandledException is not null)
+            throw new InvalidOperationException("a bug has ended the test cluster", _unhandledException);
     }
 
     private async Task ListenAsync(ClientBridge bridge)
@@ -126,10 +128,11 @@ internal sealed class LiveWorld : IDisposable
         {
             while (true)
             {
-                var header = await bridge.End.ReadExactlyAsync(ClientFrames.HeaderLength).ConfigureAwait(false);
+                var header = await bridge.NodeEnd.ReadExactlyAsync(ClientFrames.HeaderLength).ConfigureAwait(false);
                 if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) break;
-                var frame = await bridge.End.ReadExactlyAsync(length).ConfigureAwait(false);
-                Post(() => bridge.OnAsked(ClientFrames.TryDecode<ClientAsk>(frame, _codec, out var ask) ? ask : null));
+                var frame = await bridge.NodeEnd.ReadExactlyAsync(length).ConfigureAwait(false);
+                RunLockedAndWake(() =>
+                    bridge.EnqueueRequest(ClientFrames.TryDecode<ClientAsk>(frame, _codec, out var ask) ? ask : null));
             }
         }
         catch (IOException)
@@ -137,10 +140,10 @@ internal sealed class LiveWorld : IDisposable
             // The client has gone, or was dropped.
         }
 
-        Post(bridge.OnClientGone);
+        RunLockedAndWake(bridge.OnClientDisconnected);
     }
 
-    private void Post(Action input)
+    private void RunLockedAndWake(Action input)
     {
         lock (_gate)
         {
@@ -158,29 +161,29 @@ internal sealed class LiveWorld : IDisposable
                 var clock = Stopwatch.StartNew();
                 while (!_isDisposed)
                 {
-                    var passed = Math.Min(clock.Elapsed.Ticks, MaxStride);
+                    var elapsedTicks = Math.Min(clock.Elapsed.Ticks, MaxStepTicks);
                     clock.Restart();
-                    Exchange();
-                    RunFor(passed);
-                    Exchange();
+                    ExchangeMessages();
+                    RunFor(elapsedTicks);
+                    ExchangeMessages();
                     // Sleep until the next simulated event, but for at most half a step.
                     var untilNextEvent = _world.Simulation.NextTime - _world.Simulation.Now;
-                    var idle = Math.Min(untilNextEvent ?? MaxStride, MaxStride / 2);
-                    Monitor.Wait(_gate, (int)Math.Max(1, idle / TimeSpan.TicksPerMillisecond));
+                    var idleTicks = Math.Min(untilNextEvent ?? MaxStepTicks, MaxStepTicks / 2);
+                    Monitor.Wait(_gate, (int)Math.Max(1, idleTicks / TimeSpan.TicksPerMillisecond));
                 }
             }
             catch (Exception bug)
             {
                 // Store the exception. Left unhandled on this thread, it would end the test runner and all other tests.
-                _bug = bug;
+                _unhandledException = bug;
             }
 
-            foreach (var bridge in _bridges) bridge.End.Break();
+            foreach (var bridge in _bridges) bridge.NodeEnd.Break();
         }
     }
 
     /// <summary>Passes requests and answers over every connection, and drops the connections that have ended.</summary>
-    private void Exchange() => _bridges.RemoveAll(bridge => !bridge.Exchange());
+    private void ExchangeMessages() => _bridges.RemoveAll(bridge => !bridge.Exchange());
 
     private void RunFor(long ticks)
     {

@@ -13,7 +13,7 @@ internal sealed class MemoryTransport : ITransport
     private readonly object _gate;
     private readonly MemoryTransport _peer;
     private readonly List<byte> _incoming = [];
-    private TaskCompletionSource? _arrival;
+    private TaskCompletionSource? _becameReadable;
     private Action? _onReadable;
     private bool _isEnded;
 
@@ -37,7 +37,7 @@ internal sealed class MemoryTransport : ITransport
     public SafeSocketHandle? Descriptor => null;
 
     /// <summary>How many bytes wait to be read at this end.</summary>
-    public int Unread
+    public int UnreadBytes
     {
         get
         {
@@ -57,14 +57,14 @@ internal sealed class MemoryTransport : ITransport
 
     public int ReadProcessId() => 0;
 
-    public void MakeRoom(int bytes) => ObjectDisposedException.ThrowIf(IsDisposed, this);
+    public void SetSendBufferSize(int bytes) => ObjectDisposedException.ThrowIf(IsDisposed, this);
 
     public bool Poll(int microseconds)
     {
         ObjectDisposedException.ThrowIf(IsDisposed, this);
         // A negative timeout waits forever, and one below a millisecond does not wait.
-        if (microseconds < 0) Arrival()?.Wait(Timeout.Infinite);
-        else if (microseconds >= 1000) Arrival()?.Wait(microseconds / 1000);
+        if (microseconds < 0) GetReadableTask()?.Wait(Timeout.Infinite);
+        else if (microseconds >= 1000) GetReadableTask()?.Wait(microseconds / 1000);
         lock (_gate) return IsReadable;
     }
 
@@ -73,7 +73,7 @@ internal sealed class MemoryTransport : ITransport
         lock (_gate)
         {
             _onReadable = onReadable;
-            if (IsReadable) Wake();
+            if (IsReadable) NotifyReaders();
             return true;
         }
     }
@@ -82,7 +82,7 @@ internal sealed class MemoryTransport : ITransport
     {
         ObjectDisposedException.ThrowIf(IsDisposed, this);
         cancellation.ThrowIfCancellationRequested();
-        if (Arrival() is { } arrival) await arrival.WaitAsync(cancellation).ConfigureAwait(false);
+        if (GetReadableTask() is { } becameReadable) await becameReadable.WaitAsync(cancellation).ConfigureAwait(false);
         lock (_gate)
         {
             if (IsDisposed || _incoming.Count == 0) throw new EndOfStreamException();
@@ -98,18 +98,18 @@ internal sealed class MemoryTransport : ITransport
     {
         lock (_gate)
         {
-            const int header = ClientFrames.HeaderLength;
-            if (_incoming.Count < header) return null;
+            const int headerLength = ClientFrames.HeaderLength;
+            if (_incoming.Count < headerLength) return null;
             // If the request is too long, discard the input and return an empty frame, which the node cannot decode.
-            if (ClientFrames.LengthOf([.. _incoming[..header]], ClientFrames.MaxAsk) is not { } length)
+            if (ClientFrames.LengthOf([.. _incoming[..headerLength]], ClientFrames.MaxAsk) is not { } length)
             {
                 _incoming.Clear();
                 return [];
             }
 
-            if (_incoming.Count < header + length) return null;
-            byte[] frame = [.. _incoming[header..(header + length)]];
-            _incoming.RemoveRange(0, header + length);
+            if (_incoming.Count < headerLength + length) return null;
+            byte[] frame = [.. _incoming[headerLength..(headerLength + length)]];
+            _incoming.RemoveRange(0, headerLength + length);
             return frame;
         }
     }
@@ -142,7 +142,7 @@ internal sealed class MemoryTransport : ITransport
             ObjectDisposedException.ThrowIf(IsDisposed, this);
             if (_isEnded) return false;
             _peer._incoming.AddRange(bytes);
-            _peer.Wake();
+            _peer.NotifyReaders();
             return true;
         }
     }
@@ -150,41 +150,41 @@ internal sealed class MemoryTransport : ITransport
     public void Break()
     {
         ObjectDisposedException.ThrowIf(IsDisposed, this);
-        End(disposes: false);
+        EndConnection(disposes: false);
     }
 
-    public void Dispose() => End(disposes: true);
+    public void Dispose() => EndConnection(disposes: true);
 
-    private void End(bool disposes)
+    private void EndConnection(bool disposes)
     {
         lock (_gate)
         {
             IsDisposed |= disposes;
             _isEnded = true;
             _peer._isEnded = true;
-            Wake();
-            _peer.Wake();
+            NotifyReaders();
+            _peer.NotifyReaders();
         }
     }
 
     /// <summary>Returns a task that completes when this end becomes readable, or null if it already is.</summary>
-    private Task? Arrival()
+    private Task? GetReadableTask()
     {
         lock (_gate)
         {
             if (IsReadable) return null;
-            _arrival ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            return _arrival.Task;
+            _becameReadable ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _becameReadable.Task;
         }
     }
 
-    private void Wake()
+    private void NotifyReaders()
     {
-        var arrival = _arrival;
+        var becameReadable = _becameReadable;
         var onReadable = _onReadable;
-        _arrival = null;
+        _becameReadable = null;
         _onReadable = null;
-        arrival?.SetResult();
+        becameReadable?.SetResult();
         if (onReadable is not null) _ = Task.Run(onReadable);
     }
 }

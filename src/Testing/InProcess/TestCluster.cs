@@ -27,7 +27,7 @@ public sealed class TestCluster : IDisposable
 
     private readonly ConditionalWeakTable<ICluster, object> _clients = [];
     private readonly ClusterConfiguration _configuration;
-    private readonly LiveWorld _live;
+    private readonly LiveWorld _liveWorld;
 
     /// <summary>Starts three nodes, as <see cref="TestCluster(int)"/> does.</summary>
     public TestCluster()
@@ -41,7 +41,7 @@ public sealed class TestCluster : IDisposable
     /// </summary>
     /// <param name="nodes">From 1 to 16.</param>
     public TestCluster(int nodes)
-        : this(ConfigurationOf(nodes))
+        : this(CreateDefaultConfiguration(nodes))
     {
     }
 
@@ -55,7 +55,7 @@ public sealed class TestCluster : IDisposable
         ArgumentNullException.ThrowIfNull(configuration);
         var read = FileReader.Read(configuration, "the configuration", static (root, values) =>
             values.Mapping(root, "the configuration") is { } cluster
-                ? new ClusterReader(values, added: []).Read(cluster, "test", addressesNeeded: false)
+                ? new ClusterReader(values, extraComponents: []).Read(cluster, "test", addressesNeeded: false)
                 : null);
         var parts = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
         _configuration = SimulatedCluster.AsWired(parts.Configuration);
@@ -68,14 +68,14 @@ public sealed class TestCluster : IDisposable
             new SeededChoices(1), options);
         Nodes = [.. world.Nodes.Select(node => _configuration.NameOf(node.Id))];
         // Simulate the start at once, so that the cluster has formed before any client connects.
-        _live = new LiveWorld(world, headStart: TimeSpan.FromSeconds(10) + 10 * _configuration.Timing.Token);
+        _liveWorld = new LiveWorld(world, headStart: TimeSpan.FromSeconds(10) + 10 * _configuration.Timing.Token);
     }
 
     /// <summary>The names of the nodes.</summary>
     public IReadOnlyList<string> Nodes { get; }
 
     /// <summary>The first 10,000 faults, views and fencings, one per line, for the output of a failed test.</summary>
-    public string Log => string.Join('\n', _live.Events.Select(each => FormattableString.Invariant(
+    public string Log => string.Join('\n', _liveWorld.Events.Select(each => FormattableString.Invariant(
         $"{new TimeSpan(each.Time).TotalSeconds,8:F3} s  {NameOf(each.Node)}  {each.Text}")));
 
     /// <summary>Makes a new client on a node, with an administrator's rights. The node need not run yet.</summary>
@@ -85,11 +85,11 @@ public sealed class TestCluster : IDisposable
     {
         if (options?.Socket is not null)
             throw new ArgumentException("a test cluster has no sockets: leave Socket null", nameof(options));
-        var id = Find(node);
+        var id = GetNodeId(node);
         var owner = new object();
         var client = new Cluster((options ?? new ClusterOptions()) with { Socket = node })
         {
-            Dial = (_, cancellation) => _live.ConnectAsync(id, owner, cancellation),
+            Dial = (_, cancellation) => _liveWorld.ConnectAsync(id, owner, cancellation),
         };
         _clients.Add(client, owner);
         return client;
@@ -104,18 +104,18 @@ public sealed class TestCluster : IDisposable
     {
         if (!_clients.TryGetValue(client, out var owner))
             throw new ArgumentException("this is no result of Connect of this test cluster", nameof(client));
-        _live.Drop(owner);
+        _liveWorld.Disconnect(owner);
     }
 
     /// <summary>Cuts the links between these nodes and all others, in addition to earlier partitions.</summary>
     /// <param name="nodes">Some of the nodes, but not all.</param>
     public void Partition(params IReadOnlyList<string> nodes)
     {
-        var side = nodes.Aggregate(NodeSet.Empty, (set, node) => set + Find(node));
+        var side = nodes.Aggregate(NodeSet.Empty, (set, node) => set + GetNodeId(node));
         var others = _configuration.AllNodes - side;
         if (side.IsEmpty || others.IsEmpty)
             throw new ArgumentException("name the nodes of one side: at least one, and not all", nameof(nodes));
-        _live.Change(world =>
+        _liveWorld.Change(world =>
         {
             world.Report(
                 node: null, new Told("partition", $"partition: {string.Join(", ", nodes)} against the others"));
@@ -124,7 +124,7 @@ public sealed class TestCluster : IDisposable
     }
 
     /// <summary>Ends all partitions. A node that is off stays off.</summary>
-    public void Heal() => _live.Change(world =>
+    public void Heal() => _liveWorld.Change(world =>
     {
         world.Report(node: null, new Told("heal", "all links are healed"));
         world.Network.Cables.Heal(_configuration.AllNodes);
@@ -133,10 +133,10 @@ public sealed class TestCluster : IDisposable
     /// <summary>
     /// Cuts the power of a node. Its clients lose their connections, and its disk loses all unsynced writes.
     /// </summary>
-    public void Crash(string node) => Change(node, machine => machine.PowerOff("loses its power"));
+    public void Crash(string node) => ChangeNode(node, machine => machine.PowerOff("loses its power"));
 
     /// <summary>Starts a node that has crashed, has left or was fenced, with the data on its disk.</summary>
-    public void Start(string node) => Change(node, machine =>
+    public void Start(string node) => ChangeNode(node, machine =>
     {
         if (machine.HasBooted) machine.StartDaemon();
         else machine.PowerOn();
@@ -147,7 +147,7 @@ public sealed class TestCluster : IDisposable
     /// lock can pass on before its holder knows: the case that fencing tokens are for.
     /// </summary>
     /// <exception cref="InvalidOperationException">The node does not run.</exception>
-    public void Pause(string node) => Change(node, machine =>
+    public void Pause(string node) => ChangeNode(node, machine =>
     {
         if (!machine.IsRunning)
             throw new InvalidOperationException($"{node} does not run: start it, and await SettleAsync");
@@ -155,7 +155,7 @@ public sealed class TestCluster : IDisposable
     });
 
     /// <summary>Lets a paused node go on.</summary>
-    public void Resume(string node) => Change(node, machine => machine.Resume());
+    public void Resume(string node) => ChangeNode(node, machine => machine.Resume());
 
     /// <summary>
     /// Waits until each running node's view consists of the nodes that it can reach. Locks and leaderships may still
@@ -165,10 +165,10 @@ public sealed class TestCluster : IDisposable
     public async Task SettleAsync(CancellationToken cancellation = default)
     {
         var timeoutTicks = SettleTimeoutInTokens * _configuration.Timing.Token.Ticks;
-        var limit = _live.Read(world => world.Simulation.Now) + timeoutTicks;
-        while (!_live.Read(world => world.Nodes.All(node => IsSettled(world, node))))
+        var deadline = _liveWorld.Read(world => world.Simulation.Now) + timeoutTicks;
+        while (!_liveWorld.Read(world => world.Nodes.All(node => IsSettled(world, node))))
         {
-            if (_live.Read(world => world.Simulation.Now) > limit)
+            if (_liveWorld.Read(world => world.Simulation.Now) > deadline)
                 throw new TimeoutException($"the membership does not settle:\n{Log}");
             await Task.Delay(CheckInterval, cancellation).ConfigureAwait(false);
         }
@@ -176,9 +176,9 @@ public sealed class TestCluster : IDisposable
 
     /// <summary>Ends all nodes and connections. Clients that try to connect again are refused.</summary>
     /// <exception cref="InvalidOperationException">An assertion of a node has failed: a bug of Ocf.</exception>
-    public void Dispose() => _live.Dispose();
+    public void Dispose() => _liveWorld.Dispose();
 
-    private static string ConfigurationOf(int nodes)
+    private static string CreateDefaultConfiguration(int nodes)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, MaxNodes);
@@ -205,9 +205,9 @@ public sealed class TestCluster : IDisposable
 
     private string NameOf(NodeId? node) => node is { } id ? _configuration.NameOf(id) : "-";
 
-    private NodeId Find(string node) => _configuration.FindNode(node)
+    private NodeId GetNodeId(string node) => _configuration.FindNode(node)
         ?? throw new ArgumentException($"there is no node '{node}', only {string.Join(", ", Nodes)}", nameof(node));
 
-    private void Change(string node, Action<SimNode> change) =>
-        _live.Change(world => change(world.Nodes[Find(node).Index]));
+    private void ChangeNode(string node, Action<SimNode> change) =>
+        _liveWorld.Change(world => change(world.Nodes[GetNodeId(node).Index]));
 }

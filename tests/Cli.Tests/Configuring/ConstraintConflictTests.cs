@@ -58,7 +58,7 @@ public sealed class ConstraintConflictTests
         var read = Read(constraints);
         Assert.NotNull(read.Value);
         Assert.Equal(code, read.Diagnostics.Select(each => each.Code).Distinct().SingleOrDefault());
-        var check = FileCheck.SizeOf(read, _ => "good", new Terminal(TextWriter.Null, TextWriter.Null));
+        var check = FileCheck.ReportAndSummarize(read, _ => "good", new Terminal(TextWriter.Null, TextWriter.Null));
         Assert.Equal(code == Certain ? null : "good", check);
     }
 

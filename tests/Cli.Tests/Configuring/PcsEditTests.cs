@@ -37,7 +37,7 @@ public sealed class PcsEditTests
     /// <summary>The file after a line of pcs, without that word.</summary>
     public static string Type(string file, string line)
     {
-        var changed = EditCommand.Change(EditOf(line), Encoding.UTF8.GetBytes(file));
+        var changed = EditCommand.ApplyEdit(EditOf(line), Encoding.UTF8.GetBytes(file));
         ConfigurationApplier.Read(changed, line);
         return Encoding.UTF8.GetString(changed);
     }
@@ -89,7 +89,7 @@ public sealed class PcsEditTests
     [InlineData("resource disable web --timeout 5", null)]
     public void A_command_that_only_pcs_has_gets_its_equivalent(string line, string? expected)
     {
-        var advice = PcsAdvice.For(line.Split(' '));
+        var advice = PcsAdvice.Find(line.Split(' '));
         if (expected is null) Assert.Null(advice);
         else Assert.Contains(expected, advice);
     }

@@ -72,7 +72,7 @@ public sealed class PcsGuideTests : IDisposable
     /// <summary>A file may spell an order with or without 'start', and list constraints in any order.</summary>
     private static IEnumerable<string> SettingsOf(ClusterConfiguration cluster)
     {
-        var tree = ClusterWriter.Tree(cluster);
+        var tree = ClusterWriter.BuildTree(cluster);
         var resources = tree.ItemsOf("resources").Select(Sorted).OfType<YamlMapping>().Select(YamlWriter.Write);
         var constraints = ConstraintTree.Describe(tree).Select(each => each.Replace(" start ", " "));
         return resources.Concat(constraints).Order(StringComparer.Ordinal);

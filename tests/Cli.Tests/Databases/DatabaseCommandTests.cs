@@ -16,7 +16,7 @@ public sealed class DatabaseCommandTests
     [InlineData("xid:7311", "xid:7311")]
     [InlineData("name:before: the deploy", "name:before: the deploy")]
     public void The_server_gets_the_moment_that_was_typed(string typed, string target) =>
-        Assert.Equal(target, DatabaseCommand.RestoreTo(typed).Moment());
+        Assert.Equal(target, DatabaseCommand.ParseRestoreGoal(typed).Moment());
 
     [Theory]
     [InlineData("2027-01-03 14:05:00")]
@@ -26,7 +26,8 @@ public sealed class DatabaseCommandTests
     [InlineData("1969-01-01 00:00Z")]
     [InlineData("0/5A01C28"), InlineData("7311"), InlineData("lsn:5A01C28"), InlineData("xid:-1"), InlineData("name:")]
     public void A_target_that_could_mean_another_is_refused(string typed) =>
-        Assert.Equal(ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.RestoreTo(typed)).ExitCode);
+        Assert.Equal(
+            ExitCode.Usage, Assert.Throws<CommandFailure>(() => DatabaseCommand.ParseRestoreGoal(typed)).ExitCode);
 
     [Theory]
     [InlineData(1, true, ExitCode.Indeterminate)]

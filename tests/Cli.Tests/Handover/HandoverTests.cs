@@ -16,7 +16,7 @@ public sealed class HandoverTests : IDisposable
 
     [Fact]
     public void Both_programs_list_the_same_commands() =>
-        AssertSame(CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null)), ProgramRun.Tree());
+        AssertSame(CommandLine.BuildTree(new Terminal(TextWriter.Null, TextWriter.Null)), ProgramRun.Tree());
 
     [Theory]
     [InlineData("--no-color", "sim", "run", "no such file: \u00e4.yaml")]

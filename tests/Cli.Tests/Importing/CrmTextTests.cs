@@ -99,7 +99,7 @@ public sealed class CrmTextTests
     {
         try
         {
-            return CibFile.Among([("-", text)]).Xml;
+            return CibFile.SelectFrom([("-", text)]).Xml;
         }
         catch (CommandFailure failure)
         {
@@ -109,7 +109,7 @@ public sealed class CrmTextTests
 
     /// <summary>Without generated ids, and without the order of what has none.</summary>
     private static string Meaning(string text) =>
-        Canonical(XElement.Parse(CibFile.Among([("-", text)]).Xml).Elements("configuration").Single(), 0);
+        Canonical(XElement.Parse(CibFile.SelectFrom([("-", text)]).Xml).Elements("configuration").Single(), 0);
 
     private static string Canonical(XElement element, int depth)
     {

@@ -51,8 +51,8 @@ public sealed class FormatDecisionTests
         ];
         Assert.All(files, file =>
         {
-            Assert.Equal(file.Kind, InputFormat.Of($"{comment}\n{file.Text}"));
-            Assert.Equal(file.Kind, InputFormat.Of($"{file.Text}{comment}\n"));
+            Assert.Equal(file.Kind, InputFormat.Detect($"{comment}\n{file.Text}"));
+            Assert.Equal(file.Kind, InputFormat.Detect($"{file.Text}{comment}\n"));
         });
     }
 

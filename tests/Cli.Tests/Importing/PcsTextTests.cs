@@ -146,7 +146,7 @@ public sealed class PcsTextTests
     public void Each_layout_means_the_same() => Assert.All([OldLayout, NewLayout], text =>
     {
         Assert.Equal(Meaning(Commands), Meaning(text));
-        Assert.Empty(CibFile.Among([("-", text)]).Remarks);
+        Assert.Empty(CibFile.SelectFrom([("-", text)]).Remarks);
     });
 
     [Theory]
@@ -232,7 +232,7 @@ public sealed class PcsTextTests
     {
         try
         {
-            var file = CibFile.Among([("-", text)]);
+            var file = CibFile.SelectFrom([("-", text)]);
             return file.Xml + string.Concat(file.Remarks.Select(each => each.What));
         }
         catch (CommandFailure failure)
@@ -243,7 +243,7 @@ public sealed class PcsTextTests
 
     /// <summary>Each element of a section, without generated ids, and without the order of what has none.</summary>
     private static string[] Meaning(string text) =>
-        [.. XElement.Parse(CibFile.Among([("-", text)]).Xml).Elements().Elements().Elements()
+        [.. XElement.Parse(CibFile.SelectFrom([("-", text)]).Xml).Elements().Elements().Elements()
             .Select(Canonical).Order()];
 
     private static string Canonical(XElement element)

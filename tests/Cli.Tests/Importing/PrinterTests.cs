@@ -90,7 +90,7 @@ public sealed class PrinterTests
     {
         try
         {
-            var cluster = CibFile.Among([("text", text), ("corosync.conf", corosync)]).Import().Cluster;
+            var cluster = CibFile.SelectFrom([("text", text), ("corosync.conf", corosync)]).Import().Cluster;
             var settings = SettingList.Of(cluster).All.Select(each => $"{each.Path}={each.Value}");
             return [.. settings.Where(each => !Regex.IsMatch(each, @"passw|^nodes\.[^=]*\.number="))];
         }

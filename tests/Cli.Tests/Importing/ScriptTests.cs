@@ -61,7 +61,7 @@ public sealed class ScriptTests
     [Fact]
     public void Both_names_of_a_role_mean_one_monitor()
     {
-        var xml = CibFile.Among([("-", Start + """
+        var xml = CibFile.SelectFrom([("-", Start + """
             pcs resource create db Stateful op monitor interval=9 role=Promoted monitor interval=11 promotable
             pcs resource update db op monitor interval=7 role=Master
             """)]).Xml;
@@ -92,7 +92,7 @@ public sealed class ScriptTests
     {
         const string Ring = "interface {{\nringnumber: {0}\nbindnetaddr: 10.0.{0}.0\n}}\n";
         var corosync = $"totem {{\n{string.Format(null, Ring, 0)}{string.Format(null, Ring, 1)}}}\n";
-        var remarks = CibFile.Among([("show", "node 1: ash\nnode 2: elm\n"), ("conf", corosync)]).Import().Remarks;
+        var remarks = CibFile.SelectFrom([("show", "node 1: ash\nnode 2: elm\n"), ("conf", corosync)]).Import().Remarks;
         Assert.Contains("10.0.1.0", Assert.Single(remarks, each => each.What.StartsWith("the ring")).What);
     }
 

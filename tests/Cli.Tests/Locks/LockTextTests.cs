@@ -36,7 +36,8 @@ public sealed class LockTextTests
 
     [Fact]
     public void A_cluster_that_is_too_young_for_locks_is_the_reason_of_all() => Assert.Contains(
-        "until all nodes have been members at once", LockText.Why(Writer, new LockList([Writer], [], true)));
+        "until all nodes have been members at once",
+        LockText.DescribeWaitReason(Writer, new LockList([Writer], [], true)));
 
     /// <summary>The reader waits behind the writer, and has what the holder wants.</summary>
     [Fact]

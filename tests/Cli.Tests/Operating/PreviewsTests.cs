@@ -14,7 +14,7 @@ public sealed class PreviewsTests
     public void Only_a_person_can_stop_it(bool mayAsk, string typed, bool goesOn)
     {
         using var error = new StringWriter();
-        var terminal = new Terminal(TextWriter.Null, error) { MayAsk = mayAsk, Input = new StringReader(typed) };
+        var terminal = new Terminal(TextWriter.Null, error) { MayPrompt = mayAsk, Input = new StringReader(typed) };
         Consequence[] found = [new("quorum", "lose its quorum", true)];
         Assert.Equal(goesOn, Xunit.Record.Exception(() => Previews.Confirm("leave b", found, terminal)) is null);
         Assert.StartsWith("warning: leave b: the cluster will lose its quorum", error.ToString());

@@ -14,5 +14,5 @@ public sealed class AuditedWordsTests
     [InlineData("property set no-quorum-policy=freeze")]
     public void A_command_is_recorded_without_what_may_be_secret(string line) => Assert.Equal(
         line.Replace("?", "(hidden)"),
-        AuditedCommandLine.Of(ProgramRun.Tree().Parse(line.Replace("?", "sesame") + " --socket=/s --force")));
+        AuditedCommandLine.Format(ProgramRun.Tree().Parse(line.Replace("?", "sesame") + " --socket=/s --force")));
 }

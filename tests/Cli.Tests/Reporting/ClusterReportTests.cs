@@ -22,7 +22,7 @@ public sealed class ClusterReportTests
         var local = new SupportReport((_, _) => Task.FromResult(0), CancellationToken.None);
         var report = new ClusterReport(local, TextWriter.Null);
         report.Add("a", [new("big", new string('x', 40)), new("node.log", "first\nsecond\nthird\n"), new("s", "")], 40);
-        var files = report.Files().ToDictionary(each => each.Name, each => each.Text);
+        var files = report.GetFiles().ToDictionary(each => each.Name, each => each.Text);
         Assert.Equal(["summary.txt", "timeline.log", "a/node.log", "a/s"], files.Keys);
         Assert.Equal("a | third\n", files["timeline.log"]);
         Assert.Matches("missing: the start of a/node.log.*\nmissing: a/big", files["summary.txt"]);

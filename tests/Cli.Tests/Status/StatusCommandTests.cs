@@ -66,7 +66,7 @@ public sealed class StatusCommandTests
     {
         var status = OfBobAlone(Coordinator);
         Assert.Equal(
-            [ResourceState.Started, ResourceState.Unknown], ResourceRow.AllOf(status).Select(row => row.State));
+            [ResourceState.Started, ResourceState.Unknown], ResourceRow.ListRows(status).Select(row => row.State));
         Assert.Contains(
             "bob knows its own resources only: another member has not reported what it runs", status.Warnings);
     }
@@ -80,7 +80,8 @@ public sealed class StatusCommandTests
 
     [Fact]
     public void A_node_without_a_view_is_critical() => Assert.StartsWith(
-        "CLUSTER CRITICAL: no DC", StatusOneLine.Of(Coordinator with { Details = Details with { View = null } }).Line);
+        "CLUSTER CRITICAL: no DC",
+        StatusOneLine.Format(Coordinator with { Details = Details with { View = null } }).Line);
 
     [Fact]
     public async Task No_node_on_this_machine_is_said_in_a_sentence_with_exit_102()

@@ -105,7 +105,7 @@ public sealed class StatusReadingTests
     public void The_fencing_history_has_sentences_on_a_terminal_and_fields_in_a_pipe(bool isLive, string expected)
     {
         using var text = new StringWriter();
-        FenceHistoryLine.Write(Entry, new Terminal(text, TextWriter.Null) { OutputIsLive = isLive });
+        FenceHistoryLine.Write(Entry, new Terminal(text, TextWriter.Null) { IsOutputInteractive = isLive });
         Assert.StartsWith(expected, text.ToString());
     }
 

@@ -105,7 +105,7 @@ public sealed class StatusTests
             "role":"sync-standby","state":"streaming","timeline":3,"position":"1/5A01C28","lagBytes":20480},
             """,
             string.Concat(Bytes(stream => StatusJson.Write(status, Now, stream)).Split()));
-        Assert.Equal(("CLUSTER WARN: not streaming: db on bob", 1), StatusOneLine.Of(status));
+        Assert.Equal(("CLUSTER WARN: not streaming: db on bob", 1), StatusOneLine.Format(status));
     }
 
     [Fact]
@@ -146,19 +146,19 @@ public sealed class StatusTests
 
     [Fact]
     public void One_line_says_ok() =>
-        Assert.Equal(("CLUSTER OK: 2 nodes online, 3 resource instances configured", 0), StatusOneLine.Of(Healthy));
+        Assert.Equal(("CLUSTER OK: 2 nodes online, 3 resource instances configured", 0), StatusOneLine.Format(Healthy));
 
     [Fact]
     public void One_line_warns_of_a_node_that_is_away()
     {
         var status = Healthy with { Nodes = [Healthy.Nodes[0], Online("bob", 1) with { IsStandby = true }] };
-        Assert.Equal(("CLUSTER WARN: standby node: bob", 1), StatusOneLine.Of(status));
+        Assert.Equal(("CLUSTER WARN: standby node: bob", 1), StatusOneLine.Format(status));
     }
 
     [Fact]
     public void One_line_alarms_when_something_is_down()
     {
-        var (line, exitCode) = StatusOneLine.Of(Troubled);
+        var (line, exitCode) = StatusOneLine.Format(Troubled);
         Assert.StartsWith("CLUSTER CRITICAL: no quorum, unclean node: bob, resource down: db, ", line);
         Assert.Equal(2, exitCode);
     }
@@ -166,7 +166,7 @@ public sealed class StatusTests
     [Fact]
     public void One_line_stays_one_line_without_performance_data() => Assert.Equal(
         ("CLUSTER WARN: alice: a b/c", 1),
-        StatusOneLine.Of(Healthy with { Details = Details with { Concerns = ["a\nb|c"] } }));
+        StatusOneLine.Format(Healthy with { Details = Details with { Concerns = ["a\nb|c"] } }));
 
     [Fact]
     public void Counters_are_shown_on_request()
@@ -180,8 +180,8 @@ public sealed class StatusTests
     public void One_line_does_not_alarm_about_what_the_node_does_not_know()
     {
         var status = Healthy with { Resources = [Primitive("db", "pgsql")] };
-        Assert.Equal(3, StatusOneLine.Of(OfBobAlone(status)).ExitCode);
-        Assert.Equal(2, StatusOneLine.Of(status).ExitCode);
+        Assert.Equal(3, StatusOneLine.Format(OfBobAlone(status)).ExitCode);
+        Assert.Equal(2, StatusOneLine.Format(status).ExitCode);
     }
 
     private static string Validate(string xml)

@@ -12,5 +12,5 @@ public sealed class PcsWordsTests
     [InlineData("resource meta web set target-role Started", "resource enable web")]
     [InlineData("resource meta web priority=1", "resource meta web priority=1")]
     public void Words_of_pcs_and_crm_are_understood(string typed, string meant) =>
-        Assert.Equal(meant.Split(' '), PcsWords.Translate(ProgramRun.Tree(), typed.Split(' ')));
+        Assert.Equal(meant.Split(' '), PcsSyntaxTranslator.Translate(ProgramRun.Tree(), typed.Split(' ')));
 }

@@ -22,7 +22,8 @@ public sealed class WholeFileTests : IDisposable
     {
         var path = Path.Combine(_folder.FullName, "report");
         File.WriteAllText(path, "old");
-        Assert.Throws<CommandFailure>(() => WholeFile.Write(path, _ => throw new IOException("the disk is full")));
+        Assert.Throws<CommandFailure>(
+            () => AtomicOutputFile.Write(path, _ => throw new IOException("the disk is full")));
         Assert.Equal("old", File.ReadAllText(Assert.Single(_folder.GetFiles()).FullName));
     }
 }

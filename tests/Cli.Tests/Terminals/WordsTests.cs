@@ -15,16 +15,16 @@ public sealed class WordsTests
     [InlineData(19_980_000, "5 h 33 min")]
     [InlineData(360_000_000, "4 days 4 h")]
     public void A_span_has_about_three_figures(double milliseconds, string expected) =>
-        Assert.Equal(expected, Words.Span(TimeSpan.FromMilliseconds(milliseconds)));
+        Assert.Equal(expected, HumanFormat.Duration(TimeSpan.FromMilliseconds(milliseconds)));
 
     [Fact]
     public void A_moment_is_in_seconds_with_milliseconds() =>
-        Assert.Equal("51.204 s", Words.Moment(TimeSpan.FromTicks(512_049_999)));
+        Assert.Equal("51.204 s", HumanFormat.RunTime(TimeSpan.FromTicks(512_049_999)));
 
     [Theory]
     [InlineData(0, "0 seeds")]
     [InlineData(1, "1 seed")]
     [InlineData(1234567, "1,234,567 seeds")]
     public void A_count_agrees_with_its_noun(long count, string expected) =>
-        Assert.Equal(expected, Words.Count(count, "seed"));
+        Assert.Equal(expected, HumanFormat.Count(count, "seed"));
 }

@@ -51,7 +51,8 @@ public sealed class WrappingTests
         using var output = new StringWriter();
         using var error = new StringWriter();
         await CommandLine.RunAsync(
-            args, new Terminal(output, error) { OutputIsLive = isLive, ErrorIsLive = isLive, Columns = () => 40 });
+            args, new Terminal(
+                output, error) { IsOutputInteractive = isLive, IsErrorInteractive = isLive, Columns = () => 40 });
         return (output.ToString(), error.ToString());
     }
 }

@@ -18,6 +18,6 @@ public sealed class TransactionTextTests
             "ocf-1a-0.1.7", progress, Began, "billing (process 7)", "n1", ["orders", "stock"]);
         Assert.Equal(
             $"ocf-1a-0.1.7: {says}, begun 12.0 s ago by billing (process 7)",
-            TransactionText.Line(known, Began.AddSeconds(12)));
+            TransactionText.FormatLine(known, Began.AddSeconds(12)));
     }
 }

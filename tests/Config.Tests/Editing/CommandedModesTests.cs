@@ -41,15 +41,17 @@ public sealed class CommandedModesTests
     public void A_rollback_neither_ends_the_mode_nor_brings_it_back(string mode)
     {
         var set = Set(Plain, $"{mode}=true");
-        Assert.Equal(set, Apply(set, CommandedModes.KeepInRollback(set, Plain)));
-        Assert.Equal([(mode, true)], CommandedModes.Differences(CommandedModes.KeepInRollback(set, Plain), Plain));
-        Assert.Equal(Plain, Apply(set, CommandedModes.Override(set, Plain)));
-        Assert.Equal(Plain, Apply(Plain, CommandedModes.KeepInRollback(Plain, set)));
+        Assert.Equal(set, Apply(set, CommandedModes.PreserveModesInRollback(set, Plain)));
+        Assert.Equal(
+            [(mode, true)], CommandedModes.Differences(CommandedModes.PreserveModesInRollback(set, Plain), Plain));
+        Assert.Equal(Plain, Apply(set, CommandedModes.OverrideModes(set, Plain)));
+        Assert.Equal(Plain, Apply(Plain, CommandedModes.PreserveModesInRollback(Plain, set)));
     }
 
     private static string Set(string running, string word) =>
-        Apply(running, CommandedModes.Mark(running, new SetProperties([word]).Change(running, out _) ?? ""));
+        Apply(
+            running, CommandedModes.MarkChangedModes(running, new SetProperties([word]).Change(running, out _) ?? ""));
 
     private static string Apply(string running, string file) =>
-        CommandedModes.Prune(CommandedModes.Keep(running, file));
+        CommandedModes.RemoveStaleMarkers(CommandedModes.PreserveModes(running, file));
 }

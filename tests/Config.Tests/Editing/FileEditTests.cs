@@ -256,13 +256,14 @@ public sealed class FileEditTests
     [Fact]
     public void An_edited_resource_keeps_its_comments_and_undoes_no_other_change()
     {
-        var shown = ResourceText.Of(File, "db", out _) ?? "";
+        var shown = ResourceText.Format(File, "db", out _) ?? "";
         Assert.EndsWith("# colocation vip with promoted db\n# order promote db then start vip\n", shown);
         var edit = new ReplaceResource("db", shown, shown + "monitor: 5s\n", "draft");
         Assert.Equal(File.Replace("# really\n", "# really\n    monitor: 5s\n"), Changed(edit));
         Assert.Contains("ip: 10.0.0.8", Changed(edit, Changed(Update("vip", "ip=10.0.0.8"))));
         Assert.Null(edit.Change(Changed(Update("db", "port=1")), out _));
-        Assert.All(["", "id: other", "id: [db"], bad => Assert.Null((edit with { Edited = bad }).Change(File, out _)));
+        Assert.All(
+            ["", "id: other", "id: [db"], bad => Assert.Null((edit with { EditedText = bad }).Change(File, out _)));
     }
 
     [Fact]

@@ -115,7 +115,7 @@ public sealed class HttpSettingsTests : IDisposable
     }
 
     private HttpSettings Parse(string line) =>
-        HttpSettings.From(MonitorOptions.CreateCommand().Parse(line.Replace("~", $"{_folder}/")));
+        HttpSettings.FromCommandLine(MonitorOptions.CreateCommand().Parse(line.Replace("~", $"{_folder}/")));
 
     private void Write(string name, string text, UnixFileMode others = UnixFileMode.None)
     {

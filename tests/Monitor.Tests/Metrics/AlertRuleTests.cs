@@ -132,7 +132,7 @@ public sealed class AlertRuleTests
 
     private static bool IsUnhealthy(Func<Snapshot, int, object?> fault) =>
         fault(Samples.Snapshot(), Ends - 1) is Snapshot { Problem: not "timeout" } faulty
-        && faulty.Judge().Level != Kernel.HealthLevel.Ok;
+        && faulty.EvaluateHealth().Level != Kernel.HealthLevel.Ok;
 
     private static object Expect(int minute, string expr, object[] samples) =>
         new { eval_time = $"{minute}m", expr, exp_samples = samples };

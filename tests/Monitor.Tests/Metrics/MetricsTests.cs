@@ -11,11 +11,11 @@ public sealed class MetricsTests
 
     private static readonly Family[] Own =
     [
-        .. MonitorMetrics.Of(new FakeObserver(Healthy), () => Scrape.Delivering),
-        .. ExporterMetrics.OfScrape(TimeSpan.Zero),
+        .. MonitorMetrics.Create(new FakeObserver(Healthy), () => Scrape.Delivering),
+        .. ExporterMetrics.ForScrape(TimeSpan.Zero),
     ];
 
-    private static readonly Family[] All = [.. Own, .. MetricsRoute.OfNode];
+    private static readonly Family[] All = [.. Own, .. MetricsRoute.NodeFamilies];
 
     [Theory, Needs(Need.Prometheus)]
     [InlineData(DecompressionMethods.None)]

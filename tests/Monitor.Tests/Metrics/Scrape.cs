@@ -21,7 +21,7 @@ internal static class Scrape
         Path.Join(Path.GetDirectoryName(file), name);
 
     public static MetricsRoute RouteOf(FakeObserver observer, Deliveries? deliveries = null) =>
-        new(observer, MonitorMetrics.Of(observer, () => deliveries ?? Delivering), TimeProvider.System);
+        new(observer, MonitorMetrics.Create(observer, () => deliveries ?? Delivering), TimeProvider.System);
 
     public static async Task<string> TextAsync(MetricsRoute route)
     {

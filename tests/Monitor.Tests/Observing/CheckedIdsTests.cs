@@ -9,12 +9,12 @@ public sealed class CheckedIdsTests
     public void A_flood_of_ids_is_forgotten_after_a_minute()
     {
         var time = new FakeTimeProvider();
-        var ids = new CheckedIds(time);
-        for (var i = 0; i <= CheckedIds.Capacity; i++) ids.Add($"r{i}");
+        var ids = new RecentHealthCheckIds(time);
+        for (var i = 0; i <= RecentHealthCheckIds.Capacity; i++) ids.Add($"r{i}");
         time.Advance(TimeSpan.FromSeconds(59));
         ids.Add("r1");
-        Assert.Null(ids.Recent());
+        Assert.Null(ids.GetRecent());
         time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal("r1", Assert.Single(ids.Recent()!));
+        Assert.Equal("r1", Assert.Single(ids.GetRecent()!));
     }
 }

@@ -47,10 +47,12 @@ public sealed class VerdictChangesTests
     {
         var changes = Observe(Healthy.HavingRisk(), 10);
         var target = new AlertTarget("log", 0, "", null, Alert.DefaultKinds, [], default, "", []);
-        Assert.Equal(["ocfHealthChanged", "ocfForecastChanged"], changes.Select(it => NotificationType.Of(it)?.Name));
+        Assert.Equal(
+            ["ocfHealthChanged", "ocfForecastChanged"], changes.Select(it => NotificationType.ForChange(it)?.Name));
         Assert.Equal(
             ["health:warning", "forecast:outage"],
-            changes.Select(it => $"{AlertVariables.Of(it, new("sample", "node1", 0, false, []), target)?["desc"]}"));
+            changes.Select(
+                it => $"{AlertVariables.ForChange(it, new("sample", "node1", 0, false, []), target)?["desc"]}"));
     }
 
     private List<Change> Observe(Snapshot snapshot, int seconds)

@@ -64,6 +64,6 @@ public sealed class EventLogTests
     private void Add(ChangeKind kind, string state, string subject, int seconds = 0)
     {
         _at += seconds * 1000;
-        _log = _log.After(new(++_sequence, new Change(kind, "node1", subject, state, $"{state} {subject}", _at)));
+        _log = _log.WithEntry(new(++_sequence, new Change(kind, "node1", subject, state, $"{state} {subject}", _at)));
     }
 }

@@ -13,7 +13,8 @@ public sealed class AgentXTests
     private const string Entry = "00000001 00007ED9 000007D2 00000001 00000004 00000001";
 
     private static readonly MibView View = new(
-        [MibTable.Of<long>(4, "", [3, 1, 2], "").Index("", row => row, "").Number("", row => row * 16, "").Build()]);
+        [MibTable.CreateBuilder<long>(4, "", [3, 1, 2], "").Index("", row => row, "").Number("", row => row * 16, "")
+            .Build()]);
 
     [Theory]
     [InlineData($"01051000 00000009 00000008 00000007 00000028 08040000 {Entry} 00000002 00000003 00000000")]

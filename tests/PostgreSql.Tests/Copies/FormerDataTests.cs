@@ -48,11 +48,11 @@ public sealed class FormerDataTests : IDisposable
     {
         _former.Clear(isOnlyBehind);
         // After a power loss the keeper no longer knows why it has begun.
-        Assert.Equal(_root.At("wal"), _former.Clear(isOnlyBehind: false).WalLink);
+        Assert.Equal(_root.At("wal"), _former.Clear(isMerelyOutdated: false).WalLink);
         Assert.Equal([_paths.Wal], Directory.GetFileSystemEntries(_paths.Data));
         Assert.All(["wal", "space"], each => Assert.Empty(Directory.GetFileSystemEntries(_root.At(each))));
         Assert.Equal(3, Saved);
-        _former.Release();
+        _former.FinishRebuild();
         Assert.Equal(left, Saved);
     }
 
@@ -61,9 +61,9 @@ public sealed class FormerDataTests : IDisposable
     [InlineData("data/global/pg_control", 4)]
     public void Half_a_copy_is_deleted_but_a_restored_backup_is_not(string file, int saved)
     {
-        (_former.Clear(isOnlyBehind: false) with { Stage = RebuildStage.Copying }).Write(_paths);
+        (_former.Clear(isMerelyOutdated: false) with { Stage = RebuildStage.Copying }).Write(_paths);
         Put($"data/base/5/{Rows}", file);
-        _former.Clear(isOnlyBehind: false);
+        _former.Clear(isMerelyOutdated: false);
         Assert.Equal(saved, Saved);
     }
 
@@ -71,8 +71,8 @@ public sealed class FormerDataTests : IDisposable
     public void A_new_copy_leaves_the_operators_files_in_place()
     {
         Put(Operators);
-        _former.Clear(isOnlyBehind: true);
-        _former.Release();
+        _former.Clear(isMerelyOutdated: true);
+        _former.FinishRebuild();
         Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
     }
 
@@ -87,7 +87,7 @@ public sealed class FormerDataTests : IDisposable
         File.WriteAllText($"{staged.Data}/theirs.conf", "");
         staged.Install(mark);
         Assert.Equal(RebuildStage.Repairing, RebuildMark.Read(_paths)?.Stage);
-        _former.Release();
+        _former.FinishRebuild();
         Assert.Equal(before, Files);
         Assert.Equal(_root.At("space"), OwnedFiles.TablespacesOf(_paths.Data)["16400"]);
     }
@@ -97,8 +97,8 @@ public sealed class FormerDataTests : IDisposable
     {
         Put(Operators);
         Stage();
-        _former.Clear(isOnlyBehind: false);
-        _former.Release();
+        _former.Clear(isMerelyOutdated: false);
+        _former.FinishRebuild();
         Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
     }
 
@@ -108,10 +108,10 @@ public sealed class FormerDataTests : IDisposable
         Put("data.ocf/own-files/pg_hba.conf", "data.ocf/outdated/1/note", "data/pg_log/mine");
         Directory.Move(_paths.Data, _paths.InHome("outdated/1/data"));
         File.WriteAllText(_paths.InHome("unfinished"), $"Copying\n0\n\n{_root.At("wal")}\n{_root.At("space")}");
-        _former.RestoreOwnFiles();
-        _former.Clear(isOnlyBehind: false);
+        _former.RestoreOperatorFiles();
+        _former.Clear(isMerelyOutdated: false);
         Put($"data/pg_wal/{Rows}");
-        _former.Release();
+        _former.FinishRebuild();
         Assert.Equal(0, Saved);
         Assert.Subset(
             Files.ToHashSet(),
@@ -125,11 +125,11 @@ public sealed class FormerDataTests : IDisposable
     public void A_restore_that_is_given_up_leaves_each_file_where_it_was(string moment)
     {
         Put(Operators);
-        var (before, aside) = (Files, _former.NewPlace);
+        var (before, aside) = (Files, _former.NewSetAsidePath);
         var note = $"1\n0\n0\n0\n{aside}\n";
         File.WriteAllText(_paths.InHome("replacement"), note + "on");
         if (moment != "before the data has moved")
-            (_former.Clear(isOnlyBehind: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
+            (_former.Clear(isMerelyOutdated: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
         if (moment == "with half of the new data")
             Put("data/base/7/1", "wal/000000090000000000000001", "space/PG_15_1/7/1");
         if (moment == "while the former data returns")

@@ -28,7 +28,7 @@ public sealed class NodeConfigurationTests : IDisposable
         Directory.CreateDirectory(next.Data);
 
         var files = new CarriedFiles(next);
-        files.Collect(new NodeConfiguration(old, common: "archive_command = 'sh bin/push %p'"), port: "5432");
+        files.Collect(new NodeConfiguration(old, clusterSettings: "archive_command = 'sh bin/push %p'"), port: "5432");
         files.Install();
 
         Assert.Equal(carried.Append("postgresql.auto.conf").Order(), FilesIn(next.Data));

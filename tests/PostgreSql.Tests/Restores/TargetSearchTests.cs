@@ -31,7 +31,7 @@ public sealed class TargetSearchTests
         var whilePrepared = Now();
         server.Query("commit prepared 'p'");
         var afterPrepared = Position();
-        var secondPoint = WalText.LsnOf(Value("select pg_create_restore_point('deploy')"));
+        var secondPoint = WalText.ParseLsn(Value("select pg_create_restore_point('deploy')"));
         var beforeDrop = Now();
         server.Query("drop database shop");
 
@@ -46,7 +46,7 @@ public sealed class TargetSearchTests
 
         string Value(string statements) => server.Query(statements)[0][0];
 
-        ulong Position() => WalText.LsnOf(Value("select pg_current_wal_insert_lsn()"));
+        ulong Position() => WalText.ParseLsn(Value("select pg_current_wal_insert_lsn()"));
 
         long Now() => long.Parse(Value("select (extract(epoch from clock_timestamp()) * 1e6)::bigint"));
 
@@ -55,11 +55,12 @@ public sealed class TargetSearchTests
         ulong? StopOf(DatabaseGoal goal)
         {
             var origin = new ReplayOrigin(control.Redo, control.Checkpoint.Lsn + 1);
-            var search = new TargetSearch(goal, origin, ulong.MaxValue, ServerPaths.VersionIn(server.Paths.Data) ?? 0);
+            var search =
+                new TargetSearch(goal, origin, ulong.MaxValue, ServerPaths.ReadVersionFile(server.Paths.Data) ?? 0);
             using var reader = new WalReader(server.Paths.Wal, control, new([new(1, ulong.MaxValue)]));
-            foreach (var record in reader.RecordsFrom(search.ResumesAt).TakeWhile(_ => !search.IsFinished))
+            foreach (var record in reader.ReadRecords(search.ResumeLsn).TakeWhile(_ => !search.IsFinished))
                 search.Add(record);
-            return search.HasTarget ? search.Stop?.End.Lsn : null;
+            return search.HasTarget ? search.BestStop?.End.Lsn : null;
         }
     }
 }

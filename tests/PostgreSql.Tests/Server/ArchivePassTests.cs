@@ -86,15 +86,15 @@ public sealed class ArchivePassTests : IDisposable
         _queue.Inherit([Name(2)]);
         Run(ArchivedRange.Parse($"{Name(1)} 00000002.history {Name(2)}"));
         using var archive = new WalArchive(_paths);
-        Assert.Contains($"has refused {_queue.Refused}/{Name(2)}", archive.Fault);
-        File.Delete($"{_queue.Refused}/{Name(2)}");
+        Assert.Contains($"has refused {_queue.RefusedFolder}/{Name(2)}", archive.Fault);
+        File.Delete($"{_queue.RefusedFolder}/{Name(2)}");
         Assert.Null(archive.Fault);
     }
 
     [Fact]
     public void A_segment_that_was_recycled_is_not_archived()
     {
-        _queue.Unshare([Name(1)]);
+        _queue.BreakHardLinks([Name(1)]);
         Write(1, address: 8 * Size);
         Write(2, address: 9 * Size);
         Assert.Contains($"{Name(2)} was overwritten", Assert.Throws<IOException>(() => Run()).Message);
@@ -113,9 +113,9 @@ public sealed class ArchivePassTests : IDisposable
     public void Without_a_command_only_a_primary_hands_the_files_to_its_server()
     {
         Assert.Equal(3, Run(command: "").Count);
-        Assert.Empty(_queue.Ready);
+        Assert.Empty(_queue.ReadyNames);
         Assert.Empty(Run(command: "", isPrimary: true));
-        Assert.Equal([Name(1), Name(2), Name(3)], _queue.Ready.Order());
+        Assert.Equal([Name(1), Name(2), Name(3)], _queue.ReadyNames.Order());
     }
 
     [Fact]

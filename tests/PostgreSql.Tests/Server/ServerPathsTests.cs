@@ -88,7 +88,7 @@ public sealed class ServerPathsTests : IDisposable
     [InlineData("clients", "10.0.0.0/24 trust")]
     [InlineData("user", "a\" trust")]
     public void A_wrong_parameter_is_named(string name, string value) => Assert.Contains(
-        $"'{name}' must be", Assert.Throws<AgentException>(ContextOf($"{name}={value}").Options.Check).Message);
+        $"'{name}' must be", Assert.Throws<AgentException>(ContextOf($"{name}={value}").Options.Validate).Message);
 
     private static CopyContext ContextOf(string parameter) =>
         new(["OCF_RESOURCE_INSTANCE=db", $"OCF_RESKEY_{parameter}"]);

@@ -19,7 +19,7 @@ public sealed class ServerSettingsTests
         var (paths, programs) = (server.Paths, new ServerPrograms(server.Paths));
         File.AppendAllText(paths.Config, @"log_line_prefix = 'it''s \\ %m'" + "\n");
         server.Start("--max_wal_senders=32");
-        ServerLimits.NoteForBackups(paths, server.Query);
+        ServerLimits.WriteNoteForBackups(paths, server.Query);
         server.Query("alter system set work_mem = '7MB'");
         Assert.Equal("32", programs.ReadSetting("max_wal_senders", paths.Config));
         ServerLimits.RemoveNote(paths);
@@ -27,11 +27,11 @@ public sealed class ServerSettingsTests
 
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         settings.Refresh(server.Query);
-        Assert.Equal(paths.Config, settings.Usable);
+        Assert.Equal(paths.Config, settings.UsableFile);
         File.AppendAllText(paths.Config, "work_men = 8MB\n");
         settings.Refresh(server.Query);
         Assert.Contains("work_men", settings.Error);
-        Assert.Equal(@"it's \ %m", programs.ReadSetting("log_line_prefix", settings.Usable));
+        Assert.Equal(@"it's \ %m", programs.ReadSetting("log_line_prefix", settings.UsableFile));
     }
 
     /// <summary>A new setting of recovery or replication may break the proof, so each needs a verdict.</summary>

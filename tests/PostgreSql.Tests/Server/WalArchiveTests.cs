@@ -15,13 +15,14 @@ public sealed class WalArchiveTests
         server.Start();
         var archived = SwitchSegment(server);
         server.Control("stop");
-        foreach (var name in queue.Ready) File.Delete(Path.Combine(server.Paths.Wal, $"archive_status/{name}.ready"));
+        foreach (var name in queue.ReadyNames)
+            File.Delete(Path.Combine(server.Paths.Wal, $"archive_status/{name}.ready"));
         server.Run("touch", server.Paths.InData("standby.signal"));
         server.Start();
         server.Control("promote");
 
         var control = ControlFile.Read(server.Paths);
-        var fork = wal.HistoryUpTo(new(2, ulong.MaxValue)).Ends[0];
+        var fork = wal.ReadHistoryUpTo(new(2, ulong.MaxValue)).Ends[0];
         var primary = LocalCopy.Empty with
         {
             Server = ServerState.Primary, NewestTimeline = 2, Position = new(2, fork.Lsn), System = control.System,
@@ -34,7 +35,7 @@ public sealed class WalArchiveTests
         await Polling.UntilAsync(() => server.Query("show wal_keep_size")[0][0] == "0", "the server has reloaded");
         var own = SwitchSegment(server);
         server.Query("checkpoint");
-        Assert.Equal([own], queue.Ready.Where(WalFolder.IsSegment));
+        Assert.Equal([own], queue.ReadyNames.Where(WalFolder.IsSegment));
     }
 
     private static string SwitchSegment(TestServer server)

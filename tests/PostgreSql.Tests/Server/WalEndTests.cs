@@ -30,14 +30,14 @@ public sealed class WalEndTests
             end(server);
             var found = Find(server);
             var wal = new WalFolder(server.Paths.Wal);
-            wal.ForgetTimelinesAfter(found.Target);
+            wal.DeleteTimelinesAfter(found.TargetTimeline);
             var control = ControlFile.Read(server.Paths);
-            using (var all = new WalReader(server.Paths.Wal, control, wal.HistoriesThrough(first).First()))
-                Assert.Equal(found.Position, all.ReadFrom(first).Position);
+            using (var all = new WalReader(server.Paths.Wal, control, wal.ReadHistoriesThrough(first).First()))
+                Assert.Equal(found.Position, all.FindEnd(first).Position);
             server.Run("touch", server.Paths.InData("standby.signal"));
             server.Start();
             server.Control("promote");
-            Assert.Equal(wal.HistoryUpTo(new(wal.NewestTimeline, 0)).Ends[^2], found.Position);
+            Assert.Equal(wal.ReadHistoryUpTo(new(wal.NewestTimeline, 0)).Ends[^2], found.Position);
             server.Query("checkpoint");
         }
 
@@ -108,12 +108,13 @@ public sealed class WalEndTests
 
     /// <returns>The end of a record with that many bytes, which a commit follows.</returns>
     private static ulong Write(TestServer server, int bytes) =>
-        WalText.LsnOf(server.Query($"select pg_logical_emit_message(true, '', repeat('x', {bytes}))")[0][0]);
+        WalText.ParseLsn(server.Query($"select pg_logical_emit_message(true, '', repeat('x', {bytes}))")[0][0]);
 
     private static WalEnd Find(TestServer server) => Assert.IsType<WalEnd>(WalEnd.Find(server.Paths));
 
     private static string FileOf(TestServer server, ulong lsn) => Path.Combine(
-        server.Paths.Wal, $"{new WalFolder(server.Paths.Wal).NewestTimeline:X8}{WalFolder.SegmentOf(lsn, Segment)}");
+        server.Paths.Wal,
+        $"{new WalFolder(server.Paths.Wal).NewestTimeline:X8}{WalFolder.GetSegmentSuffix(lsn, Segment)}");
 
     private static void Put(string path, ulong lsn, byte[] bytes)
     {

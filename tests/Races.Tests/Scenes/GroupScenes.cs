@@ -63,7 +63,7 @@ internal static class GroupScenes
     private static async Task CancelAgainstJoinAsync(Stage stage)
     {
         var (cluster, cancel, others) = (stage.NewClient(), new CancellationTokenSource(), new List<Group>());
-        while (others.Count <= GroupLines.MaxUnshared) others.Add(await cluster.JoinAsync("others"));
+        while (others.Count <= GroupConnectionPool.MaxUnshared) others.Add(await cluster.JoinAsync("others"));
         await stage.Together(
             stage.Cancels(cancel),
             () => others[^1].SendAsync("on the same line"),

@@ -24,7 +24,7 @@ internal static class MailboxScenes
         await stage.Together(
             () => StreamAsync(0),
             stage.Sometime(() => StreamAsync(1)),
-            stage.Sometime(() => Task.FromResult(mailbox.Dispatch(10, atMost: 2))),
+            stage.Sometime(() => Task.FromResult(mailbox.Dispatch(10, maxCallbacks: 2))),
             () =>
             {
                 // A program's own loop, which trusts the descriptor. The other thread may take the last callback.

@@ -14,7 +14,7 @@ public sealed class AgentCommandsTests : IDisposable
     {
         var first = new AgentCommands(_folder.Path, "n1");
         Assert.Equal(first.Boot, new AgentCommands(_folder.Path, "n1").Boot);
-        first.ForgetBoot();
+        first.ResetBootId();
         Assert.NotEqual(first.Boot, new AgentCommands(_folder.Path, "n1").Boot);
     }
 

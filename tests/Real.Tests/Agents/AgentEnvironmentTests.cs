@@ -89,7 +89,7 @@ public sealed class AgentEnvironmentTests
     }
 
     private static List<string> ToldTo(AgentInvocation call) =>
-        new AgentEnvironment("/usr/lib/ocf", "n1", "/commands").For(call);
+        new AgentEnvironment("/usr/lib/ocf", "n1", "/commands").Build(call);
 
     private static string Added(AgentInvocation call) => string.Join(
         '\n', ToldTo(call).Except(ToldTo(Monitor)).Select(line => line.Replace("OCF_RESKEY_CRM_meta_", "")));

@@ -54,7 +54,7 @@ public sealed class ConfinedAgentTests : IDisposable
         var options = new ProcessOptions("", [], HasCgroup: true);
         var service = (await RunAsync("start", options)).Output;
         var group = File.ReadLines($"/proc/{service}/cgroup").Last().Split('/')[^2];
-        Assert.True(Directory.Exists(Cgroup.Own?.Below(group).Folder));
+        Assert.True(Directory.Exists(Cgroup.Current?.GetChild(group).Folder));
         var hanging = RunAsync("monitor", options, seconds: 1);
         await Polling.UntilAsync(() => File.Exists(ready), "the monitor has started its daemon");
         _time.AutoAdvanceAmount = TimeSpan.FromMilliseconds(500);
@@ -64,7 +64,7 @@ public sealed class ConfinedAgentTests : IDisposable
         await Polling.UntilGoneAsync(hung.Output);
         Assert.False(Polling.IsGone(service));
         Assert.True((await RunAsync("stop", options)).HasExited(0));
-        Assert.False(Directory.Exists(Cgroup.Own?.Below(group).Folder));
+        Assert.False(Directory.Exists(Cgroup.Current?.GetChild(group).Folder));
         await Polling.UntilGoneAsync(service);
     }
 

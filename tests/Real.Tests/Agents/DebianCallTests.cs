@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
 {
-    private const string Variable = $"{AgentSource.Unknown}|^node$";
+    private const string Variable = $"{AgentSourceScanner.UnknownText}|^node$";
 
     private readonly StandInNode _node = new();
 
@@ -25,15 +25,15 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
         foreach (var path in Directory.GetDirectories("/usr/lib/ocf/resource.d").SelectMany(Directory.GetFiles)
             .Concat(Directory.GetFiles("/usr/lib/drbd", "*-fence-peer*.sh")).Order())
         {
-            var (name, calls) = (Path.GetFileName(path), AgentSource.CallsIn(path));
+            var (name, calls) = (Path.GetFileName(path), AgentSourceScanner.FindCalls(path));
             var plain = Regex.Count(File.ReadAllText(path), @"(?m)^\s*(\S+/)?(crm_\w+|cibadmin|attrd_updater) -");
             if (calls.Count < plain) failures.Add($"{name}: only {calls.Count} of {plain} calls were found");
             foreach (var call in calls)
             {
-                var words = call.Unsupported() is null ? Fill(call, cib) : [call.Tool, .. call.Words];
+                var words = call.FindUnsupportedPart() is null ? Fill(call, cib) : [call.Tool, .. call.Words];
                 var (code, _) = await _node.RunAsync(words, input: "<diff format='2'/>");
                 output.WriteLine($"{++count} {name}: {string.Join(' ', words)}: {code}");
-                if (code == UnsupportedCall.ExitCode) failures.Add($"{name}: {call.Unsupported()}");
+                if (code == UnsupportedCall.ExitCode) failures.Add($"{name}: {call.FindUnsupportedPart()}");
                 else if (!IsAnswer(words, code)) failures.Add($"{name}: {string.Join(' ', words)}: {code}");
             }
         }

@@ -35,7 +35,7 @@ public sealed class ManagedAgentTests : IDisposable
         var run = await _bench.RunAsync(
             new(Name, "r", "monitor", TimeSpan.FromMinutes(1)) { Parameters = FileOf("one") });
         Assert.Equal("exit code 1: 'king' is no role", run.ToString());
-        Assert.Contains("RoleFileAgent.MonitorAsync", run.Tail);
+        Assert.Contains("RoleFileAgent.MonitorAsync", run.OutputTail);
     }
 
     [Theory]

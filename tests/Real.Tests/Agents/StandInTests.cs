@@ -160,7 +160,7 @@ public sealed class StandInTests : IDisposable
             CibStatus.Write(cib, status with { Resources = [db] }, []);
             Assert.Equal(operation, cib.XPathEvaluate(
                 "string(//node_state[@uname='n1']//lrm_resource[@id='db']/lrm_rsc_op[@op-status='-1']/@operation)"));
-            Assert.Equal(read, Assert.Single(CibStatus.InstancesOf(cib, "db")).State);
+            Assert.Equal(read, Assert.Single(CibStatus.ReadInstances(cib, "db")).State);
         }
     }
 

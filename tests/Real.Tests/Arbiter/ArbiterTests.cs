@@ -23,7 +23,7 @@ public sealed class ArbiterTests : IAsyncLifetime
     private readonly ClusterKey _web = NewKey("web");
     private (TaskCompletionSource Stop, Task<int> Exit) _running;
 
-    private string Fingerprint => ArbiterProcess.IdentityIn(_folder.Path).Fingerprint;
+    private string Fingerprint => ArbiterProcess.LoadOrCreateIdentity(_folder.Path).Fingerprint;
 
     public async ValueTask InitializeAsync()
     {
@@ -46,8 +46,9 @@ public sealed class ArbiterTests : IAsyncLifetime
         Assert.NotEqual(await IdentityAsync(_web), await IdentityAsync(mail));
         Assert.Contains("web is not admitted", await FaultAsync(NewKey("web")));
         using var confused = await GreetAsync(mail);
-        Assert.Contains("web is not admitted", ArbiterFrames.TextOf(await confused.ReadAsync()));
-        await ExpectAsync(ExitCode.Unsatisfied, "another key", $"admit web {TlsIdentity.Of(mail).Fingerprint}");
+        Assert.Contains("web is not admitted", ArbiterFrames.DecodeText(await confused.ReadAsync()));
+        await ExpectAsync(
+            ExitCode.Unsatisfied, "another key", $"admit web {TlsIdentity.FromClusterKey(mail).Fingerprint}");
         await ExpectAsync(ExitCode.Unsatisfied, "64 hex digits", "admit news 1234");
     }
 
@@ -59,14 +60,14 @@ public sealed class ArbiterTests : IAsyncLifetime
         new HostNames(data.Path).Remember(arbiter, _endPoint.Address);
         var memory = new HostNames(data.Path) { Resolver = _ => [] };
         using var client = new ArbiterClient(arbiter, default, () => _web, _time, memory);
-        Assert.Equal("", (await client.AskAsync(Poll)).Fault);
+        Assert.Equal("", (await client.SendRequestAsync(Poll)).Fault);
     }
 
     [Fact]
     public async Task A_node_refuses_an_arbiter_with_another_fingerprint()
     {
         using var client = ClientOf(() => _web, new string('0', 64));
-        Assert.Contains("its fingerprint is not", (await client.AskAsync(Poll)).Fault);
+        Assert.Contains("its fingerprint is not", (await client.SendRequestAsync(Poll)).Fault);
     }
 
     [Fact]
@@ -83,7 +84,7 @@ public sealed class ArbiterTests : IAsyncLifetime
 
         await ExpectAsync(ExitCode.Unsatisfied, "are connected", "remove web");
         await ExpectAsync(0, "removed web", "remove web --force");
-        Assert.Null((await client.AskAsync(Poll)).Message);
+        Assert.Null((await client.SendRequestAsync(Poll)).Message);
         await AdmitAsync(_web);
         Assert.NotEqual(identity, await IdentityAsync(client));
     }
@@ -130,7 +131,7 @@ public sealed class ArbiterTests : IAsyncLifetime
         Assert.Contains("upgrade", ArbiterFrames.Decode(await connection.ReadAsync()).Fault);
         await Assert.ThrowsAnyAsync<IOException>(async () =>
         {
-            await connection.WriteAsync(new byte[ArbiterConnection.MaxFrame + 1]);
+            await connection.WriteAsync(new byte[ArbiterConnection.MaxFrameBytes + 1]);
             await connection.ReadAsync();
         });
     }
@@ -148,7 +149,7 @@ public sealed class ArbiterTests : IAsyncLifetime
 
     private static async Task<ulong> IdentityAsync(ArbiterClient client)
     {
-        var (answer, fault) = await client.AskAsync(Poll).WaitAsync(Polling.Limit);
+        var (answer, fault) = await client.SendRequestAsync(Poll).WaitAsync(Polling.Limit);
         Assert.True(fault == "", fault);
         return Assert.IsType<VoteVerdict>(answer).Identity;
     }
@@ -162,7 +163,7 @@ public sealed class ArbiterTests : IAsyncLifetime
     private async Task<string> FaultAsync(ClusterKey key)
     {
         using var client = ClientOf(() => key);
-        return (await client.AskAsync(Poll)).Fault;
+        return (await client.SendRequestAsync(Poll)).Fault;
     }
 
     private Task AdvanceUntilAsync(Task closed) => Polling.UntilAsync(
@@ -189,7 +190,8 @@ public sealed class ArbiterTests : IAsyncLifetime
         Shell.ExpectAsync(exitCode, text, $"arbiter {words} --data {_folder.Path}");
 
     private Task AdmitAsync(ClusterKey key) =>
-        ExpectAsync(0, $"--fingerprint {Fingerprint}", $"admit {key.Name} {TlsIdentity.Of(key).Fingerprint}");
+        ExpectAsync(
+            0, $"--fingerprint {Fingerprint}", $"admit {key.Name} {TlsIdentity.FromClusterKey(key).Fingerprint}");
 
     private ArbiterClient ClientOf(Func<ClusterKey> key, string? pinned = null) =>
         new(new($"{_endPoint.Address}", _endPoint.Port, pinned ?? Fingerprint), default, key, _time, new(null));
@@ -205,8 +207,9 @@ public sealed class ArbiterTests : IAsyncLifetime
     private async Task<ArbiterConnection> GreetAsync(ClusterKey key)
     {
         var connection = new ArbiterConnection(await ConnectAsync(), new FakeTimeProvider());
-        await connection.ConnectAsync(TlsIdentity.Of(key), Fingerprint);
-        await connection.WriteAsync(new ArbiterHello("web", default, TlsIdentity.Of(_web).Fingerprint, true).ToFrame());
+        await connection.ConnectAsync(TlsIdentity.FromClusterKey(key), Fingerprint);
+        await connection.WriteAsync(
+            new ArbiterHello("web", default, TlsIdentity.FromClusterKey(_web).Fingerprint, true).ToFrame());
         return connection;
     }
 }

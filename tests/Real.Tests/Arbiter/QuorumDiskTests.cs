@@ -18,7 +18,7 @@ public sealed class QuorumDiskTests : IDisposable
     {
         var disk = Create(32 << 20);
         Damage(at);
-        Assert.Contains($"other data at byte {at},", FaultOf(() => disk.Initialise(replaces: true)));
+        Assert.Contains($"other data at byte {at},", FaultOf(() => disk.Initialise(overwrite: true)));
         Assert.Contains("is not initialised", FaultOf(() => Exchange(disk, 0, 1, 7)));
         Assert.Equal((32 << 20) - 1, File.ReadAllBytes(Device).AsSpan().Count((byte)0));
     }
@@ -27,13 +27,13 @@ public sealed class QuorumDiskTests : IDisposable
     public void A_sector_is_written_only_under_the_present_identity()
     {
         var disk = Create(QuorumDiskFile.MinBytes);
-        disk.Initialise(replaces: false);
+        disk.Initialise(overwrite: false);
         var first = Exchange(disk, 0, 0, 1).Identity;
         Exchange(disk, 63, first, 2);
         Assert.Equal([3, 2], ContentOf(Exchange(disk, 1, first, 3)));
 
-        Assert.Contains("--force erases it", FaultOf(() => disk.Initialise(replaces: false)));
-        disk.Initialise(replaces: true);
+        Assert.Contains("--force erases it", FaultOf(() => disk.Initialise(overwrite: false)));
+        disk.Initialise(overwrite: true);
         var erased = Exchange(disk, 1, first, 4);
         Assert.NotEqual(first, erased.Identity);
         Assert.Empty(ContentOf(erased));
@@ -49,9 +49,9 @@ public sealed class QuorumDiskTests : IDisposable
     [Fact]
     public void A_disk_that_is_small_or_damaged_or_of_another_cluster_is_refused()
     {
-        Assert.Contains("too small", FaultOf(() => Create(4096).Initialise(replaces: false)));
+        Assert.Contains("too small", FaultOf(() => Create(4096).Initialise(overwrite: false)));
         var disk = Create(QuorumDiskFile.MinBytes);
-        disk.Initialise(replaces: false);
+        disk.Initialise(overwrite: false);
         Assert.Contains("of cluster web;", FaultOf(() => Exchange(new QuorumDiskFile(Device, "mail"), 0, 0, 1)));
         Exchange(disk, 1, Exchange(disk, 1, 0, 1).Identity, 1);
         Damage(2 * DirectFile.BlockLength + 16);

@@ -15,8 +15,8 @@ public sealed class ClientPortTests
         var busy = new Busy();
         var stack = Composition.Build(local.Node.Configuration, default, (_, _) => busy);
         var port = new ClientPort(_ => { }, call => call(), local.Node.Pump.Poller, Composition.Codec, stack);
-        for (var i = 1; i < ProgramCalls.MaxOpen; i++) await port.AdmitAsync(default);
-        var waiting = port.AdmitAsync(default).AsTask();
+        for (var i = 1; i < ProgramCalls.MaxOpen; i++) await port.WaitUntilUncongestedAsync(default);
+        var waiting = port.WaitUntilUncongestedAsync(default).AsTask();
         await Task.Delay(50);
         Assert.False(waiting.IsCompleted);
         busy.IsCongested = false;
@@ -32,7 +32,8 @@ public sealed class ClientPortTests
         var (asked, own) = await node.AskAsync(_ =>
         {
             for (var call = 1UL; call <= 1000; call++) node.Clients.Post(new WatchMembership { Call = new(0, call) });
-            return (node.Clients.CatchUpAsync(), node.AskAsync(stack => stack.Of<MembershipWatch>().Watchers));
+            return (node.Clients.WaitForNodeThreadAsync(),
+                node.AskAsync(stack => stack.Of<MembershipWatch>().Watchers));
         });
         Assert.InRange(await own, 1, 64);
         await asked;
@@ -46,11 +47,12 @@ public sealed class ClientPortTests
         using var client = await local.ConnectAsync();
         using var quick = new ManualResetEventSlim();
         var node = local.Node;
-        for (var i = 0; i < 20 * NodePump.MaxAsked; i++) node.Pump.PostAsked(() => quick.Wait(NodePump.ClientShare));
+        for (var i = 0; i < 20 * NodePump.MaxClientRequests; i++)
+            node.Pump.PostClientRequest(() => quick.Wait(NodePump.ClientTimeBudget));
         for (var call = 1UL; call <= 10; call++) await client.AskAsync(call, new WatchMembership());
         await Task.Delay(200);
         var before = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
-        node.Pump.PostAsked(() => before.SetResult(node.Stack.Of<MembershipWatch>().Watchers));
+        node.Pump.PostClientRequest(() => before.SetResult(node.Stack.Of<MembershipWatch>().Watchers));
         quick.Set();
         Assert.Equal(0, await before.Task);
         for (var next = 1UL; next <= 10;)
@@ -69,8 +71,8 @@ public sealed class ClientPortTests
         var (node, done) = (local.Node, 0);
         var own = await node.AskAsync(_ =>
         {
-            node.Pump.PostAsked(() => Thread.Sleep(2 * NodePump.ClientShare));
-            node.Pump.PostAsked(() => done++);
+            node.Pump.PostClientRequest(() => Thread.Sleep(2 * NodePump.ClientTimeBudget));
+            node.Pump.PostClientRequest(() => done++);
             return node.AskAsync(_ => done);
         });
         Assert.Equal(0, await own);

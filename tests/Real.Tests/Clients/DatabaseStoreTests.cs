@@ -108,7 +108,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     {
         var watched = new WatchedStore(Orders, passed =>
         {
-            if (passed is not { Order: WatchedStore.Commit, IsAfter: false }) return;
+            if (passed is not { Operation: WatchedStore.Commit, IsAfter: false }) return;
             using var list = servers.PostgreSql.CreateCommand("SELECT gid FROM pg_prepared_xacts");
             using var person = servers.PostgreSql.CreateCommand($"ROLLBACK PREPARED '{list.ExecuteScalar()}'");
             person.ExecuteNonQuery();

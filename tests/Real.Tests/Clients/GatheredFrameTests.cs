@@ -18,9 +18,10 @@ public sealed class GatheredFrameTests
     public void The_kernel_is_given_the_buffers_of_the_program(ulong call, int length, bool isBorrowed)
     {
         byte[] body = [.. Enumerable.Range(0, length).Select(index => (byte)(index % 251))];
-        ReadOnlySequence<byte>[] messages = [BufferChain.Of([new byte[] { 1, 2, 3, 4 }, default, body]), new(body)];
+        ReadOnlySequence<byte>[] messages =
+            [BufferChain.ToSequence([new byte[] { 1, 2, 3, 4 }, default, body]), new(body)];
         var say = new SayInGroup("g", 1, [], IsSafe: true, IsPart: false);
-        var buffers = new GatheredFrame().Of(call, say, messages);
+        var buffers = new GroupFrameEncoder().Encode(call, say, messages);
         Assert.Equal(isBorrowed ? 2 : 0, buffers.Count(buffer => ReferenceEquals(buffer.Array, body)));
         byte[] frame = [.. buffers.SelectMany(buffer => buffer)];
         Assert.Equal(frame.Length - ClientFrames.HeaderLength, ClientFrames.LengthOf(frame, ClientFrames.MaxAsk));

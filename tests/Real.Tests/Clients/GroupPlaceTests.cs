@@ -18,10 +18,10 @@ public sealed class GroupPlaceTests
         var (line, first, socket) = await OpenAsync();
         using var node = socket;
         var rest = new TaskCompletionSource();
-        var asking = first.TryAskAsync((_, _) => rest.Task);
+        var asking = first.TrySendRequestAsync((_, _) => rest.Task);
         Assert.True(line.TryReserve());
         using var timeout = new CancellationTokenSource();
-        var joining = new GroupPlace(line).JoinAsync(Join, timeout.Token);
+        var joining = new GroupMembership(line).JoinAsync(Join, timeout.Token);
         await timeout.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => joining.WaitAsync(Limit));
         rest.SetResult();
@@ -45,7 +45,7 @@ public sealed class GroupPlaceTests
         var frame = ClientFrames.Encode(new ClientTold(1, ClientStatus.Answered, "", default, IsLast: false, said));
         await node.WriteAsync(frame);
         Assert.NotNull(await place.ReadAsync(default).WaitAsync(Limit));
-        for (var bytes = 0; bytes <= GroupPlace.MaxBytes; bytes += frame.Length - ClientFrames.HeaderLength)
+        for (var bytes = 0; bytes <= GroupMembership.MaxQueuedBytes; bytes += frame.Length - ClientFrames.HeaderLength)
             await node.WriteAsync(frame);
 
         using var written = new MemoryStream();
@@ -55,14 +55,14 @@ public sealed class GroupPlaceTests
         Assert.Null(await place.ReadAsync(default));
     }
 
-    private static async Task<(GroupLine Line, GroupPlace First, NetworkStream Node)> OpenAsync()
+    private static async Task<(GroupConnection Line, GroupMembership First, NetworkStream Node)> OpenAsync()
     {
         using var folder = new TemporaryFolder();
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         listener.Bind(new UnixDomainSocketEndPoint(folder.At("node.sock")));
         listener.Listen();
-        var line = new GroupLine(await Connection.OpenAsync(folder.At("node.sock"), default), isShared: true);
-        var first = new GroupPlace(line);
+        var line = new GroupConnection(await Connection.OpenAsync(folder.At("node.sock"), default), isShared: true);
+        var first = new GroupMembership(line);
         await first.JoinAsync(Join, default);
         return (line, first, new NetworkStream(await listener.AcceptAsync(), ownsSocket: true));
     }

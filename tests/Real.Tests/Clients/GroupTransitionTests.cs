@@ -89,18 +89,18 @@ public sealed class GroupTransitionTests
     {
         using var folder = new TemporaryFolder();
         using var listener = Listen(folder);
-        var line = new GroupLine(await Connection.OpenAsync(folder.At("node.sock"), default), isShared: false);
+        var line = new GroupConnection(await Connection.OpenAsync(folder.At("node.sock"), default), isShared: false);
         using var node = new NetworkStream(await listener.AcceptAsync(), ownsSocket: true);
-        var (place, rest) = (new GroupPlace(line), new TaskCompletionSource());
+        var (place, rest) = (new GroupMembership(line), new TaskCompletionSource());
         var join = new JoinGroup("g", "", IsMember: true);
         var part = new SayInGroup("g", 1, [new Payload(new byte[GroupItem.MaxContent])], false, IsPart: true);
         await place.JoinAsync(join, default);
-        var asking = place.TryAskAsync(async (connection, call) =>
+        var asking = place.TrySendRequestAsync(async (connection, call) =>
         {
             var frame = ClientFrames.Encode(new ClientAsk(call, part));
-            await connection.AskAsync([frame[..1000]]);
+            await connection.SendAsync([frame[..1000]]);
             await rest.Task;
-            await connection.AskAsync([frame[1000..]]);
+            await connection.SendAsync([frame[1000..]]);
         });
         var leaving = place.LeaveAsync(hasFailed: false);
         rest.SetResult();

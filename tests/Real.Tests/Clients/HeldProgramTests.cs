@@ -74,7 +74,7 @@ public sealed class HeldProgramTests : IDisposable
     public async Task A_node_leaves_only_when_the_command_has_ended()
     {
         using var first = await HoldAsync("lock", "trap 'sleep 0.3; : > cleaned; exit' TERM");
-        _local.Node.Pump.PostAsked(new OperatorCommand(OperatorAction.Leave, _local.Node.Self, 0));
+        _local.Node.Pump.PostClientRequest(new OperatorCommand(OperatorAction.Leave, _local.Node.Self, 0));
         Assert.NotEqual(0, await first.EndAsync(120));
         Assert.True(File.Exists(_folder.At("cleaned")));
     }
@@ -175,7 +175,7 @@ public sealed class HeldProgramTests : IDisposable
         const string command = "trap 'stop=1' INT; echo ready; until [ $stop ]; do sleep 0.1; done; sleep 0.3; "
             + "echo interrupted; read code < /dev/tty; exit $code";
         using var ran = new OcfProgram(
-            Launch.Find("python3"), new DirectoryInfo(_folder.Path),
+            Launch.FindExecutable("python3"), new DirectoryInfo(_folder.Path),
             "-c", typist, OcfProgram.Tested, "lock", "run", "x", "--socket", _local.Socket, "--", "sh", "-c", command);
         Assert.Equal(4, await ran.EndAsync(120));
     }

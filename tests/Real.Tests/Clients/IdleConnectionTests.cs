@@ -27,7 +27,7 @@ public sealed class IdleConnectionTests : IDisposable
         var (idle, connection) = await KeepOneAsync();
         _node.Crash();
         await Polling.UntilAsync(() => !connection.IsQuiet, "the node has closed the connection");
-        Assert.Null(idle.Take());
+        Assert.Null(idle.Rent());
     }
 
     [Fact]
@@ -37,13 +37,13 @@ public sealed class IdleConnectionTests : IDisposable
         _time.Advance(TimeSpan.FromSeconds(1));
         await Polling.UntilAsync(
             () => Xunit.Record.Exception(() => connection.IsQuiet) is ObjectDisposedException, "it is closed");
-        Assert.Null(idle.Take());
+        Assert.Null(idle.Rent());
     }
 
     private async Task<(IdleConnections, Connection)> KeepOneAsync()
     {
         var (idle, connection) = (new IdleConnections(_time), await Connection.OpenAsync(_node.Socket, default));
-        Assert.True(connection.IsQuiet && idle.TryKeep(connection));
+        Assert.True(connection.IsQuiet && idle.TryReturn(connection));
         return (idle, connection);
     }
 }

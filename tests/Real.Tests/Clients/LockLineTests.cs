@@ -100,7 +100,7 @@ public sealed class LockLineTests : IDisposable
 
         public int ReadProcessId() => socket.ReadProcessId();
 
-        public void MakeRoom(int bytes) => socket.MakeRoom(bytes);
+        public void SetSendBufferSize(int bytes) => socket.SetSendBufferSize(bytes);
 
         public bool Poll(int microseconds) => socket.Poll(
             microseconds > 0 && Interlocked.Exchange(ref test._waitsInPlace, false) ? Timeout.Infinite : microseconds);

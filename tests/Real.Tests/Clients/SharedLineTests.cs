@@ -14,7 +14,7 @@ public sealed class SharedLineTests : IAsyncLifetime
 
     private Cluster Cluster => field ??= new Cluster(_local.Socket);
 
-    public async ValueTask InitializeAsync() => await JoinAsync(GroupLines.MaxUnshared, () => Cluster);
+    public async ValueTask InitializeAsync() => await JoinAsync(GroupConnectionPool.MaxUnshared, () => Cluster);
 
     public async ValueTask DisposeAsync()
     {
@@ -57,12 +57,12 @@ public sealed class SharedLineTests : IAsyncLifetime
     {
         await using var staying = await Cluster.JoinAsync("g");
         await staying.ReadAsync().FirstAsync().AsTask().WaitAsync(Limit);
-        var place = new GroupPlace(new GroupLine(await Cluster.ConnectAsync(default), isShared: true));
+        var place = new GroupMembership(new GroupConnection(await Cluster.ConnectAsync(default), isShared: true));
         await place.JoinAsync(new JoinGroup("g", "", IsMember: true), default);
         await place.ReadAsync(default).WaitAsync(Limit);
         var asks = Enumerable.Range(100, 5000).Select(call => new ClientAsk((ulong)call, new AskGroupService()));
         byte[] frames = [.. asks.SelectMany(ClientFrames.Encode)];
-        await place.TryAskAsync((connection, _) => connection.AskAsync([frames]));
+        await place.TrySendRequestAsync((connection, _) => connection.SendAsync([frames]));
         await place.LeaveAsync(hasFailed: false);
         var gone = staying.ReadAsync().OfType<GroupMembers>().SelectMany(told => told.Gone).FirstAsync().AsTask();
         Assert.Equal(GoneBecause.Left, (await gone.WaitAsync(Limit)).Because);

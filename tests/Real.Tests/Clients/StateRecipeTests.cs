@@ -77,7 +77,7 @@ public sealed class StateRecipeTests : IDisposable
             Thread.SpinWait(spins);
             await stop.CancelAsync();
             var isCancelled = await Xunit.Record.ExceptionAsync(() => take) is OperationCanceledException;
-            if (!isCancelled) worker.ReturnUnseen();
+            if (!isCancelled) worker.ReturnUndeliveredMessage();
             spins = Math.Clamp(isCancelled ? spins * 5 / 4 : spins * 4 / 5, 10, 500_000);
         }
 

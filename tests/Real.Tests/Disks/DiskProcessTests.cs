@@ -73,7 +73,7 @@ public sealed class DiskProcessTests : IDisposable
         using var cached = new SmallDisk(_folder.At("cached"), "ramfs", "mode=700");
         File.WriteAllBytes(_folder.At("cached/pill"), []);
         var pill = new PoisonPillFile(_folder.At("cached/pill"), "demo", default);
-        Assert.Contains("no direct I/O", Assert.Throws<IOException>(() => pill.Condemn(default, 1)).Message);
+        Assert.Contains("no direct I/O", Assert.Throws<IOException>(() => pill.WritePill(default, 1)).Message);
     }
 
     private static bool HangsIn(string path) => Directory.GetDirectories("/proc").Any(process =>

@@ -146,9 +146,9 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.False((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
         Assert.Null(memory.Save(await runner.ScopeAsync(assumed, null, agent)));
         Assert.True((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
-        Assert.Null(await runner.FindMisjudgedAsync());
+        Assert.Null(await runner.FindMisclassifiedDeviceAsync());
         File.WriteAllText(works, "");
-        Assert.Equal(assumed.Fencing[0], await runner.FindMisjudgedAsync());
+        Assert.Equal(assumed.Fencing[0], await runner.FindMisclassifiedDeviceAsync());
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
     public async Task The_machine_of_a_node_that_reads_its_poison_pill_on_a_shared_disk_is_reset()
     {
         await File.WriteAllBytesAsync(_folder.At("sentence"), []);
-        new PoisonPillFile(_folder.At("sentence"), "alone", new NodeId(1)).Condemn(new NodeId(0), ulong.MaxValue);
+        new PoisonPillFile(_folder.At("sentence"), "alone", new NodeId(1)).WritePill(new NodeId(0), ulong.MaxValue);
         const string pill = "{id: pill, agent: fence_poison_pill, timeout: 24s, params: {disk: /dev/ram0}}";
         var console = await RunAsync("pill.sh", pill, _folder.At("sentence"));
         Assert.Contains("the node goes on while nothing is written", console);

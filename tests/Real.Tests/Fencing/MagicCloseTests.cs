@@ -58,7 +58,7 @@ public sealed class MagicCloseTests : IDisposable
     {
         var device = new FencingDevice(0, "w", FencingDevice.WatchdogAgent, default, [], TimeSpan.FromSeconds(8), []);
         var call = new PowerCall(1, device, default, action, device.Timeout) { IsRunning = isRunning };
-        return watchdog.Do(call, _folder.At("watchdog"));
+        return watchdog.Execute(call, _folder.At("watchdog"));
     }
 
     private HardwareWatchdog Driver(int options, string identity, string nowayout)

@@ -26,8 +26,8 @@ public sealed class PoisonPillFileTests : IDisposable
         var one = new PoisonPillFile(_path, "demo", Alice);
         var other = new PoisonPillFile(_path, "demo", Bob);
         Assert.Equal(0UL, one.ReadPill(Alice, 7).Pill);
-        other.Condemn(Alice, 7);
-        other.Condemn(Alice, 3);
+        other.WritePill(Alice, 7);
+        other.WritePill(Alice, 3);
         Assert.Equal(7UL, one.ReadPill(Alice, 8).Pill);
         Assert.Equal(0UL, one.ReadPill(Bob, 7).Pill);
     }
@@ -50,8 +50,8 @@ public sealed class PoisonPillFileTests : IDisposable
         {
             var (older, newer) = (incarnation, incarnation + 1);
             Parallel.Invoke(
-                () => new PoisonPillFile(_path, "demo", Alice).Condemn(Bob, older),
-                () => new PoisonPillFile(_path, "demo", new NodeId(1)).Condemn(Bob, newer));
+                () => new PoisonPillFile(_path, "demo", Alice).WritePill(Bob, older),
+                () => new PoisonPillFile(_path, "demo", new NodeId(1)).WritePill(Bob, newer));
             Assert.Equal(newer, new PoisonPillFile(_path, "demo", Bob).ReadPill(Bob, 0).Pill);
         }
     }
@@ -61,29 +61,29 @@ public sealed class PoisonPillFileTests : IDisposable
     {
         var disk = new PoisonPillFile(_path, "demo", Alice);
         disk.ReadPill(Bob, 9);
-        disk.Condemn(Bob, 0);
+        disk.WritePill(Bob, 0);
         Assert.Equal(9UL, disk.ReadPill(Bob, 0).Pill);
     }
 
     [Fact]
     public void A_copy_of_the_disk_does_not_show_the_incarnation_that_reads_the_original()
     {
-        Assert.Equal(0UL, new PoisonPillFile(_path, "demo", Bob).Condemn(Alice, 0));
+        Assert.Equal(0UL, new PoisonPillFile(_path, "demo", Bob).WritePill(Alice, 0));
         new PoisonPillFile(_path, "demo", Alice).ReadPill(Alice, 7);
         File.Copy(_path, _folder.At("copy"));
         Assert.Equal(8UL, new PoisonPillFile(_path, "demo", Alice).ReadPill(Alice, 8).Reader);
-        Assert.Equal(8UL, new PoisonPillFile(_path, "demo", Bob).Condemn(Alice, 8));
-        Assert.Equal(7UL, new PoisonPillFile(_folder.At("copy"), "demo", Bob).Condemn(Alice, 8));
+        Assert.Equal(8UL, new PoisonPillFile(_path, "demo", Bob).WritePill(Alice, 8));
+        Assert.Equal(7UL, new PoisonPillFile(_folder.At("copy"), "demo", Bob).WritePill(Alice, 8));
     }
 
     [Fact]
     public void What_belongs_to_others_is_not_written_to()
     {
-        new PoisonPillFile(_path, "demo", Alice).Condemn(Alice, 7);
-        var foreign = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "other", Alice).Condemn(Alice, 8));
+        new PoisonPillFile(_path, "demo", Alice).WritePill(Alice, 7);
+        var foreign = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "other", Alice).WritePill(Alice, 8));
         Assert.Contains("belongs to another cluster than other", foreign.Message);
         File.WriteAllText(_path, new string('x', 1 << 20));
-        var full = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "demo", Alice).Condemn(Bob, 1));
+        var full = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "demo", Alice).WritePill(Bob, 1));
         Assert.Contains("has other data", full.Message);
         Assert.Equal(new string('x', 1 << 20), File.ReadAllText(_path));
     }

@@ -33,12 +33,12 @@ public sealed class MailboxTests
     public void A_full_mailbox_refuses_datagrams_and_nothing_else()
     {
         var mailbox = new Mailbox(new SystemGate());
-        for (var i = 0; i < NodePump.MaxWaiting + 3; i++) mailbox.Post(Item(WorkKind.Message, i));
+        for (var i = 0; i < NodePump.MaxQueuedMessages + 3; i++) mailbox.Post(Item(WorkKind.Message, i));
         mailbox.Post(Item(WorkKind.Reply, 1));
-        Assert.Equal(3, mailbox.Refused);
-        var batch = new Work[NodePump.MaxWaiting + 10];
-        Assert.True(mailbox.Take(batch, out var count, out _));
-        Assert.Equal(NodePump.MaxWaiting + 1, count);
+        Assert.Equal(3, mailbox.DroppedDatagrams);
+        var batch = new Work[NodePump.MaxQueuedMessages + 10];
+        Assert.True(mailbox.DequeueBatch(batch, out var count, out _));
+        Assert.Equal(NodePump.MaxQueuedMessages + 1, count);
     }
 
     /// <summary>A socket, a disk and the node's thread, which ends when it has got all that they left.</summary>
@@ -69,7 +69,7 @@ public sealed class MailboxTests
         while (!(taken.Contains("m2") && taken.Contains("d2")))
         {
             mailbox.Wait(Timeout.Infinite);
-            mailbox.Take(batch, out var count, out var durable);
+            mailbox.DequeueBatch(batch, out var count, out var durable);
             if (durable is { } sequence) taken.Add($"d{sequence}");
             for (var i = 0; i < count; i++) taken.Add($"m{batch[i].Component}");
         }

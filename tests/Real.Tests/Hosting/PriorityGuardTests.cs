@@ -32,7 +32,7 @@ public sealed class PriorityGuardTests : IDisposable
         await Polling.UntilAsync(() => ThreadPriorities.HasRealtimePolicy(node.Id), "the main thread is raised");
         await Polling.UntilAsync(() => !ThreadPriorities.HasRealtimePolicy(node.Id), "it is ordinary again");
 
-        var guard = Assert.Single(LabNode.Children(node.Id));
+        var guard = Assert.Single(LabNode.GetChildProcesses(node.Id));
         node.Kill();
         await Polling.UntilGoneAsync($"{guard}");
     }

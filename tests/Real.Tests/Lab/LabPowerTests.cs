@@ -17,14 +17,15 @@ public sealed class LabPowerTests
         using var folder = new TemporaryFolder();
         using var children = new ChildRunner();
         var nodes = Enumerable.Range(0, 8).Select(i => new LabNode(
-            new NodeId((byte)i), $"n{i}", new LabShell(children), (_, _) => { }, folder.At($"n{i}"), LabProgram.Ours))
+            new NodeId((byte)i), $"n{i}", new LabShell(children), (_, _) => { }, folder.At($"n{i}"),
+            LabProgram.Current))
             .ToList();
 
         await Task.WhenAll(
             nodes.Select(node => Task.Factory.StartNew(node.PowerOn, TaskCreationOptions.LongRunning)));
 
         Assert.All(nodes, node =>
-            Assert.Contains($"hostname {node.Name};", File.ReadAllText($"/proc/{node.Machine}/cmdline")));
+            Assert.Contains($"hostname {node.Name};", File.ReadAllText($"/proc/{node.InitProcessId}/cmdline")));
         nodes.ForEach(node => node.PowerOff());
     }
 
@@ -54,6 +55,6 @@ public sealed class LabPowerTests
             return;
         }
 
-        foreach (var child in LabNode.Children(process)) HoldNetworks(child, held);
+        foreach (var child in LabNode.GetChildProcesses(process)) HoldNetworks(child, held);
     }
 }

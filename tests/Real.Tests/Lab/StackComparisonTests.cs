@@ -13,7 +13,8 @@ public sealed partial class StackComparisonTests
         "stop db n1, stop fs n1, demote disk n1, promote disk n2, start fs n2, start db n2";
 
     private static readonly string ClusterFile = LabClusterFile.Write(LabClusterFile.Deploy(
-        Read(File.ReadAllText(LabRuns.Scenario("Events/standby.yaml"))).Cluster, new ClusterChange(), records: true));
+        Read(File.ReadAllText(LabRuns.Scenario("Events/standby.yaml"))).Cluster, new ClusterChange(),
+        isRecording: true));
 
     [Theory]
     [InlineData("db n1, stop fs", "db n1 + stop fs", "order: only Pacemaker ends stop db@n1 before stop fs@n1")]
@@ -70,14 +71,16 @@ public sealed partial class StackComparisonTests
     [Fact]
     public void Every_event_and_generated_scenario_can_be_played()
     {
-        string[] generated = [.. Enumerable.Range(1, 100).Select(seed => GeneratedEvents.Write((ulong)seed))];
-        Assert.Equal(generated[6], GeneratedEvents.Write(7));
+        string[] generated =
+            [.. Enumerable.Range(1, 100).Select(seed => GeneratedEvents.GenerateScenario((ulong)seed))];
+        Assert.Equal(generated[6], GeneratedEvents.GenerateScenario(7));
         Assert.All(
             (string[])["how: hang", "partition:", "power-on:"],
             kind => Assert.Contains(generated, text => text.Contains(kind)));
         Assert.All(
             generated.Concat(Directory.GetFiles(LabRuns.Scenario("Events")).Select(File.ReadAllText)).Select(Read),
-            scenario => Assert.Empty(LabLimits.Of(scenario, compares: true).Concat(PacemakerLimits.Of(scenario))));
+            scenario => Assert.Empty(
+                LabLimits.Of(scenario, isComparison: true).Concat(PacemakerLimits.FindUnsupported(scenario))));
     }
 
     [Theory]
@@ -85,7 +88,7 @@ public sealed partial class StackComparisonTests
     [InlineData("reconfigure: {token: 5s}", "a.yaml:36: reconfigure cannot be played on Pacemaker")]
     [InlineData("wait: {until: failcount(db) > 0}", "a.yaml:36: 'failcount' cannot be played on Pacemaker")]
     public void What_cannot_be_played_is_refused_with_its_line(string verb, string expected) =>
-        Assert.StartsWith(expected, Assert.Single(PacemakerLimits.Of(Read(WithVerb(verb)))));
+        Assert.StartsWith(expected, Assert.Single(PacemakerLimits.FindUnsupported(Read(WithVerb(verb)))));
 
     [Theory]
     [InlineData("{id: app, members: [db, ip]}", "'app' has the members db, web")]

@@ -145,12 +145,13 @@ public sealed class ObserverTests : IDisposable
         for (var node = 0; node < 2; node++)
         {
             await using var monitor = new RunningObserver(ServeReaders(cluster[node], $"{node}.sock"));
-            var whole = await monitor.UntilAsync(now => now.Status.IsAtRest && now.Status["db"].CompetingInstances.Any()
+            var whole =
+                await monitor.UntilAsync(now => now.Status.IsSettled && now.Status["db"].CompetingInstances.Any()
                 && now.Status.Resources.All(each => each.RunsOn.Count() >= (each.Id is "db" or "web" ? 2 : 1)));
             var local = (await monitor.Observer.GetHealthAsync("web", default)).Status;
             Assert.Equal([$"n{node}"], Assert.Single(local.Resources).RunsOn); // No other member was asked.
-            Assert.Contains("too many", HealthRoutes.Judge(whole, "running", "twice").Item2);
-            Assert.Equal(200, HealthRoutes.Judge(whole, "promoted", "both").Item1);
+            Assert.Contains("too many", HealthRoutes.Evaluate(whole, "running", "twice").Item2);
+            Assert.Equal(200, HealthRoutes.Evaluate(whole, "promoted", "both").Item1);
             var client = new Cluster(_folder.At($"{node}.sock"));
             foreach (var id in ids)
             {
@@ -159,14 +160,15 @@ public sealed class ObserverTests : IDisposable
                 Assert.Equal(Answers(whole, id), Answers(part, id));
             }
 
-            string[] tooMany = [.. Enumerable.Range(0, CheckedIds.Capacity).Select(i => $"unknown{i}"), "app-1"];
+            string[] tooMany =
+                [.. Enumerable.Range(0, RecentHealthCheckIds.Capacity).Select(i => $"unknown{i}"), "app-1"];
             foreach (var together in new[] { ids, tooMany })
                 await Task.WhenAll(together.Select(async id =>
                     Assert.Equal(Answers(whole, id), Answers(await monitor.Observer.GetHealthAsync(id, default), id))));
         }
 
         static IEnumerable<(int, string)> Answers(Snapshot snapshot, string id) =>
-            new[] { "running", "promoted", "unpromoted" }.Select(role => HealthRoutes.Judge(snapshot, role, id));
+            new[] { "running", "promoted", "unpromoted" }.Select(role => HealthRoutes.Evaluate(snapshot, role, id));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class AddressChoiceTests
         var choice = new AddressChoice(
             local.Contains, target => local.FirstOrDefault(each => IsSameNetwork(each, target), local[^1]));
 
-        Assert.Equal(Parse(expected), choice.Among([local, Parse(peer)], self: 0));
+        Assert.Equal(Parse(expected), choice.Choose([local, Parse(peer)], self: 0));
     }
 
     private static bool IsSameNetwork(IPAddress one, IPAddress other) =>

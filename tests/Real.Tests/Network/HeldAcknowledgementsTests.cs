@@ -15,7 +15,7 @@ public sealed class HeldAcknowledgementsTests
     [Fact]
     public void The_last_one_to_each_peer_leaves_when_the_first_is_due()
     {
-        const int due = 100 + HeldAcknowledgements.MaxDelay;
+        const int due = 100 + HeldAcknowledgements.MaxDelayMs;
         Hold(peer: 1, sequence: 1, now: 100);
         Hold(peer: 2, sequence: 7, now: due - 1);
         Hold(peer: 1, sequence: 2, now: due - 1);
@@ -29,7 +29,7 @@ public sealed class HeldAcknowledgementsTests
     [Fact]
     public void A_busy_link_does_not_wait_for_the_time()
     {
-        const int joined = HeldAcknowledgements.MaxJoined;
+        const int joined = HeldAcknowledgements.MaxMerged;
         for (var sequence = 1; sequence <= 2 * joined + 1; sequence++) Hold(peer: 1, sequence, now: 0);
         Assert.Equal([(1, joined), (1, 2 * joined)], _sent);
     }

@@ -34,7 +34,7 @@ public sealed class HostNamesTests : IDisposable
         _answer = null;
         (await StartAsync()).Save(_cluster);
         var hosts = await StartAsync();
-        Assert.Equal((address, "192.0.2.2:5415"), (hosts.LastOf(arbiter), OfBob(hosts)));
+        Assert.Equal((address, "192.0.2.2:5415"), (hosts.LastAddressOf(arbiter), OfBob(hosts)));
     }
 
     [Fact]
@@ -42,10 +42,10 @@ public sealed class HostNamesTests : IDisposable
     {
         var hosts = await StartAsync();
         _answer = "192.0.2.3";
-        Assert.False(await hosts.RefreshAsync(_cluster, Alice, heard: NodeSet.Of(Bob)));
-        Assert.True(await hosts.RefreshAsync(_cluster, Alice, heard: NodeSet.Empty));
+        Assert.False(await hosts.RefreshAsync(_cluster, Alice, reachable: NodeSet.Of(Bob)));
+        Assert.True(await hosts.RefreshAsync(_cluster, Alice, reachable: NodeSet.Empty));
         _answer = null;
-        Assert.False(await hosts.RefreshAsync(_cluster, Alice, heard: NodeSet.Empty));
+        Assert.False(await hosts.RefreshAsync(_cluster, Alice, reachable: NodeSet.Empty));
         Assert.Equal("192.0.2.3:5415", OfBob(hosts));
     }
 
@@ -78,7 +78,7 @@ public sealed class HostNamesTests : IDisposable
     {
         _answer = null;
         var hosts = await StartAsync();
-        hosts.Inherit(ClusterWith("192.0.2.7"), _cluster);
+        hosts.InheritAddresses(ClusterWith("192.0.2.7"), _cluster);
         Assert.Equal("192.0.2.7:5415", OfBob(hosts));
     }
 

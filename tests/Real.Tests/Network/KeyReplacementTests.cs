@@ -18,14 +18,14 @@ public sealed class KeyReplacementTests
     public void No_packet_is_lost_while_the_nodes_replace_the_key_one_after_the_other()
     {
         foreach (var next in (ClusterKey[])[Wire.Key(2) with { Former = Wire.Key(1) }, Wire.Key(2)])
-        foreach (var step in (Action<SecureChannel>[])[end => end.PrepareFor(next), end => end.Replace(next)])
+        foreach (var step in (Action<SecureChannel>[])[end => end.PrepareFor(next), end => end.ReplaceKey(next)])
         foreach (var channel in _wire.Channels)
         {
             step(channel);
             AssertBothHear();
         }
 
-        _wire.Channels[1].Replace(Wire.Key(1));
+        _wire.Channels[1].ReplaceKey(Wire.Key(1));
         _wire.Arrived.Clear();
         _wire.Send(1, 0, "with the old key");
         _wire.Settle();
@@ -35,8 +35,8 @@ public sealed class KeyReplacementTests
     [Fact]
     public void A_node_that_has_missed_the_end_of_the_former_key_goes_over_to_the_new_one()
     {
-        _wire.Channels[0].Replace(Wire.Key(2));
-        _wire.Channels[1].Replace(Wire.Key(2) with { Former = Wire.Key(1) });
+        _wire.Channels[0].ReplaceKey(Wire.Key(2));
+        _wire.Channels[1].ReplaceKey(Wire.Key(2) with { Former = Wire.Key(1) });
         Thread.Sleep(25); // A node greets its peer every 20 ms at most.
         _wire.Send(1, 0, "with the old key");
         _wire.Settle();

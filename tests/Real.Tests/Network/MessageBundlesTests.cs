@@ -22,7 +22,7 @@ public sealed class MessageBundlesTests
     {
         byte[][] messages = [.. lengths.Select((length, i) => Enumerable.Repeat((byte)(i + 1), length).ToArray())];
         foreach (var (index, message) in messages.Index()) Send(index + 1, message);
-        _bundles.ReleaseAll();
+        _bundles.FlushAll();
         Assert.Equal(messages, _packets.SelectMany(Open));
         Assert.Equal(packets, _packets.Count);
         Assert.True(_bundles.Peers.IsEmpty);
@@ -32,7 +32,7 @@ public sealed class MessageBundlesTests
     public void What_is_sent_again_goes_alone()
     {
         foreach (var sequence in new byte[] { 1, 2, 1, 2, 3, 4 }) Send(sequence, [sequence]);
-        _bundles.ReleaseAll();
+        _bundles.FlushAll();
         Assert.Equal([2, 1, 1, 2], _packets.Select(each => Open(each).Count));
     }
 
@@ -42,7 +42,7 @@ public sealed class MessageBundlesTests
     public void A_bundle_that_is_cut_short_yields_nothing(byte[] bytes)
     {
         ReadOnlySpan<byte> rest = bytes;
-        Assert.False(MessageBundles.TryTake(ref rest, out _));
+        Assert.False(MessageBundles.TryReadMessage(ref rest, out _));
     }
 
     private void Send(int sequence, byte[] bytes)
@@ -56,7 +56,7 @@ public sealed class MessageBundlesTests
         if (!MessageBundles.IsBundle(packet)) return [packet];
         Assert.InRange(packet.Length, 1, SecureChannel.MaxChunk);
         List<byte[]> messages = [];
-        for (ReadOnlySpan<byte> rest = packet.AsSpan(1); MessageBundles.TryTake(ref rest, out var message);)
+        for (ReadOnlySpan<byte> rest = packet.AsSpan(1); MessageBundles.TryReadMessage(ref rest, out var message);)
             messages.Add(message.ToArray());
         return messages;
     }

@@ -9,7 +9,7 @@ public sealed class NonceTests
 {
     private const string Text = "the same text in every packet";
 
-    [Theory, InlineData(1), InlineData(Peer.MaxPaired)]
+    [Theory, InlineData(1), InlineData(Peer.MaxUsedPeerIds)]
     public void A_session_that_returns_gets_new_keys(int sessionsBetween)
     {
         var wire = new Wire(2);
@@ -66,7 +66,7 @@ public sealed class NonceTests
             var packet = new byte[1200];
             foreach (var place in ones) packet[place] = 1;
             return BitConverter.ToInt64(
-                [.. digest.Of(packet.AsSpan(..FrameHeader.Length), packet.AsSpan(FrameHeader.Length..)), 0, 0]);
+                [.. digest.Compute(packet.AsSpan(..FrameHeader.Length), packet.AsSpan(FrameHeader.Length..)), 0, 0]);
         }
     }
 

@@ -40,7 +40,7 @@ public sealed class RetiredChannelsTests : IDisposable
     [Fact]
     public void It_is_not_used_while_the_members_have_that_key()
     {
-        _wire.Channels[0].Replace(Wire.Key(2) with { Former = Wire.Key() });
+        _wire.Channels[0].ReplaceKey(Wire.Key(2) with { Former = Wire.Key() });
         Assert.Null(_retired.Find(GreetingOf(1), NodeSet.Empty));
     }
 

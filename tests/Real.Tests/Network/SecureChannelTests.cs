@@ -28,10 +28,10 @@ public sealed class SecureChannelTests
         var wire = new Wire(2);
         wire.Connect();
         wire.Send(0, 1, "before");
-        wire.Channels[0].TalkTo(NodeSet.FirstNodes(1));
+        wire.Channels[0].SetPeers(NodeSet.FirstNodes(1));
         wire.Send(1, 0, "removed");
         wire.Settle();
-        wire.Channels[0].TalkTo(NodeSet.FirstNodes(2));
+        wire.Channels[0].SetPeers(NodeSet.FirstNodes(2));
         wire.Send(0, 1, "after");
         wire.Settle();
         Assert.Equal([(1, 0, "before"), (1, 0, "after")], wire.Arrived);

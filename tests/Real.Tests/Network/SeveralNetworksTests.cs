@@ -55,7 +55,7 @@ public sealed class SeveralNetworksTests
         cluster.Networks[1][1] = LoopbackCluster.FreeEndPoints(1, Second)[0];
         cluster.Start(0);
         var hints = 0;
-        cluster[0].Network.FoundClosed += _ => Interlocked.Increment(ref hints);
+        cluster[0].Network.ClosedPortFound += _ => Interlocked.Increment(ref hints);
 
         await cluster.UntilAsync(
             () => LogOf(cluster).Contains("n1: alive: it misses packets of this node on the network net1"),
@@ -86,7 +86,7 @@ public sealed class SeveralNetworksTests
         var taken = other.Client.LocalEndPoint as IPEndPoint;
         Assert.Throws<ConfigurationFault>(() => paths.PrepareFor(new EndPoints([kept], added, [taken])));
         using var again = paths.PrepareFor(new EndPoints([kept], added, [Absent]));
-        Assert.Equal([added[0], Absent], again?.Bound.Select(socket => socket.Own));
+        Assert.Equal([added[0], Absent], again?.Bound.Select(socket => socket.LocalEndPoint));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class SeveralNetworksTests
     {
         var (first, second) = (Pair(IPAddress.Loopback), Pair(Second));
         using var paths = new NetworkPaths(new NodeId(0), first, _ => { });
-        paths.Move(paths.PrepareFor(second)!, until: 10);
+        paths.SwitchTo(paths.PrepareFor(second)!, until: 10);
         using (paths.PrepareFor(first))
         {
             paths.ForgetPrevious(now: 20);

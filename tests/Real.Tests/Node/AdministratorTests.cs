@@ -140,7 +140,7 @@ public sealed class AdministratorTests : ChangingCluster
     public async Task A_shell_completes_the_names_of_the_cluster()
     {
         await StartAsync("alice");
-        Cli.ClusterNames.Timeout = Polling.Limit;
+        Cli.NameCompletion.Timeout = Polling.Limit;
         foreach (var typed in (string[])
             ["resource delete @ web", "resource trace @ web", "constraint add @ order web", "fence @ alice",
                 "node attribute @ --node alice"])

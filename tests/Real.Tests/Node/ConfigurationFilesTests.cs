@@ -41,7 +41,7 @@ public sealed class ConfigurationFilesTests
         new RevisionFile(path).Write(new(8, 0x2711));
 
         Assert.Equal(new(8, 0x2711), new RevisionFile(path).Evidence);
-        Assert.Equal(5UL, new ConfigurationFiles(path, folder.At("lost")).Read(change.File).Number);
+        Assert.Equal(5UL, new ConfigurationFiles(path, folder.At("lost")).FindRevision(change.File).Number);
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public sealed class ConfigurationFilesTests
         files.Export(new(change.File, new(5, change.ToString())));
         File.WriteAllText(path, content);
 
-        Assert.Equal(isBeaten ? change.File : null, files.ReadInsteadOf(File.ReadAllBytes(path))?.File);
+        Assert.Equal(isBeaten ? change.File : null, files.FindReplacementFor(File.ReadAllBytes(path))?.File);
         Assert.Equal(Enum.Parse<FileState>(state), files.Compare(change.File));
         Assert.Equal(state != "Outdated", files.IsExported(new(change.File, new(5, change.ToString()))));
     }

@@ -178,8 +178,8 @@ public sealed class ResourceUpdateTests : ChangingCluster
         Assert.Equal((12u, 34u), Libc.OwnerOf(path));
         Assert.Equal(mode, new FileInfo(path).UnixFileMode);
         data.Delete(recursive: true);
-        Assert.Equal(new(3, $"{change}"), files.Read(File.ReadAllBytes(path)));
-        Assert.Equal(new(0, ""), files.Read("edited by hand"u8));
+        Assert.Equal(new(3, $"{change}"), files.FindRevision(File.ReadAllBytes(path)));
+        Assert.Equal(new(0, ""), files.FindRevision("edited by hand"u8));
     }
 
     [Fact, ReleaseOnly]

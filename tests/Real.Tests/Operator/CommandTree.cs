@@ -7,7 +7,8 @@ namespace Ocf.Tests.Operator;
 internal static class CommandTree
 {
     public static IReadOnlyDictionary<string, Command> All { get; } = CommandLine
-        .Tree(new Terminal(TextWriter.Null, TextWriter.Null)).Subcommands.SelectMany(each => Below(each.Name, each))
+        .BuildTree(new Terminal(TextWriter.Null, TextWriter.Null)).Subcommands
+        .SelectMany(each => Below(each.Name, each))
         .ToDictionary();
 
     public static bool Takes(string command, string option) => All[command].Options.Any(each => each.Name == option);

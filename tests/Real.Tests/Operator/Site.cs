@@ -143,12 +143,12 @@ internal sealed class Site : IDisposable
         try
         {
             var all = await Task.WhenAll(nodes.Select(node => ClientOf(node).GetStatusAsync()));
-            return all.All(status => status.IsAtRest && status.Details.Revision == all[0].Details.Revision
+            return all.All(status => status.IsSettled && status.Details.Revision == all[0].Details.Revision
                 && status.IsQuorate == all[0].IsQuorate && !status.Details.HasLeft
                 && status.Nodes.Where(each => each.IsMember).Select(each => each.Name).Order().SequenceEqual(nodes)
                 && (mayBeUnclean || !IsAboutToFence(status))) ? all : null;
         }
-        catch (Exception fault) when (Cli.ExitCode.Of(fault) is not null)
+        catch (Exception fault) when (Cli.ExitCode.FromException(fault) is not null)
         {
             return null;
         }
@@ -164,7 +164,7 @@ internal sealed class Site : IDisposable
             var steps = await node.Preview.CommandAsync(new(OperatorAction.Cleanup, status.Resources[0].Id));
             return steps.All(step => step.Action != PreviewStep.StopNode);
         }
-        catch (Exception fault) when (Cli.ExitCode.Of(fault) is not null)
+        catch (Exception fault) when (Cli.ExitCode.FromException(fault) is not null)
         {
             return false;
         }

@@ -36,5 +36,5 @@ public sealed class LeaseClockTests
     [Fact]
     public void Only_known_processors_are_accepted() => Assert.Equal(
         [Architecture.X64, Architecture.Arm64],
-        Enum.GetValues<Architecture>().Where(each => Processors.RefusalOf(each) is null));
+        Enum.GetValues<Architecture>().Where(each => Processors.GetUnsupportedReason(each) is null));
 }

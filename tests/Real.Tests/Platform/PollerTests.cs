@@ -27,7 +27,8 @@ public sealed class PollerTests : IDisposable
         var (network, peer) = Pair();
         var reads = 0;
         // A full turn reads it whether or not something has come.
-        _poller.WatchFirst(network.SafeHandle, () => reads += network.Available > 0 ? network.Receive(new byte[1]) : 0);
+        _poller.WatchPriority(
+            network.SafeHandle, () => reads += network.Available > 0 ? network.Receive(new byte[1]) : 0);
         peer.Send([1]);
         _poller.Serve();
         Assert.Equal((1, Poller.MaxReady), (reads, clients.Count(each => each.IsCompleted)));

@@ -47,7 +47,7 @@ public sealed class UnixListenerTests : IDisposable
         Assert.True(File.Exists(Socket));
     }
 
-    private UnixListener Listen() => new(Socket, Mode, makesFolder: true) { Warn = _warnings.Enqueue };
+    private UnixListener Listen() => new(Socket, Mode, createsFolder: true) { Warn = _warnings.Enqueue };
 
     private Task UntilWarnedAsync(string words) =>
         Polling.UntilAsync(() => _warnings.Any(each => each.Contains(words)), words);

@@ -79,7 +79,7 @@ public sealed class ChildRunnerTests : IDisposable
     {
         var path = _folder.Script("fresh", "exit 0");
         using var writer = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-        var busy = Spawn.Detached(Spec(path, 20_000).Launch, 0, 1, 2);
+        var busy = Spawn.StartDetached(Spec(path, 20_000).Launch, 0, 1, 2);
         const int process = 42;
         Assert.Equal(process, RunningChild.RetryWhileBusy(new Queue<int>([busy, busy, process]).Dequeue));
     }
@@ -125,7 +125,7 @@ public sealed class ChildRunnerTests : IDisposable
     {
         var result = await Run("head -c 5000000 /dev/zero | tr '\\0' x; echo end", timeout: 20_000);
         Assert.Equal((ChildEnd.Exited, 0), (result.End, result.Code));
-        Assert.Equal(CappedOutput.Cap, result.Output.Length);
+        Assert.Equal(CappedOutput.DefaultMaxBytes, result.Output.Length);
         Assert.EndsWith("xend\n", result.Output);
     }
 

@@ -19,16 +19,16 @@ public sealed class PresenceWatchTests
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         using var client = new TcpClient("127.0.0.1", port);
         using var accepted = await listener.AcceptSocketAsync(TestContext.Current.CancellationToken);
-        await AssertNoticesAsync(PresenceWatch.OfPort(port), listener.Stop);
+        await AssertNoticesAsync(PresenceWatch.ForPort(port), listener.Stop);
     }
 
     [Fact]
     public async Task A_file_is_missed_only_after_it_was_there()
     {
         using var folder = new TemporaryFolder();
-        using var never = PresenceWatch.OfFile(folder.At("never")).Begin(() => { });
+        using var never = PresenceWatch.ForFile(folder.At("never")).Start(() => { });
         File.WriteAllText(folder.At("file"), "");
-        await AssertNoticesAsync(PresenceWatch.OfFile(folder.At("file")), () => File.Delete(folder.At("file")));
+        await AssertNoticesAsync(PresenceWatch.ForFile(folder.At("file")), () => File.Delete(folder.At("file")));
         Assert.False(never.IsOver);
     }
 
@@ -36,14 +36,14 @@ public sealed class PresenceWatchTests
     [Needs(Need.Cgroups)]
     public async Task A_control_group_is_gone_with_its_last_process()
     {
-        var group = Cgroup.Own?.Below($"ocf-test-{Guid.NewGuid():N}");
+        var group = Cgroup.Current?.GetChild($"ocf-test-{Guid.NewGuid():N}");
         Assert.True(group?.TryCreate());
         try
         {
             using var service = Process.Start("sleep", "300");
             File.AppendAllText($"{group!.Folder}/cgroup.procs", $"{service.Id}");
             var name = File.ReadLines($"/proc/{service.Id}/cgroup").Last()["0::".Length..];
-            await AssertNoticesAsync(PresenceWatch.OfCgroup(name), service.Kill);
+            await AssertNoticesAsync(PresenceWatch.ForCgroup(name), service.Kill);
         }
         finally
         {
@@ -54,8 +54,8 @@ public sealed class PresenceWatchTests
     private static async Task AssertNoticesAsync(PresenceWatch watch, Action end)
     {
         var ended = false;
-        using var begun = watch.Begin(() => Volatile.Write(ref ended, true));
-        await Polling.UntilAsync(() => watch.WasThere, "it is seen", 60);
+        using var begun = watch.Start(() => Volatile.Write(ref ended, true));
+        await Polling.UntilAsync(() => watch.HasBeenSeen, "it is seen", 60);
         Assert.False(watch.IsOver);
         end();
         await Polling.UntilAsync(() => Volatile.Read(ref ended), "its end is noticed", 60);

@@ -15,7 +15,7 @@ public sealed class ProcessWatchTests
         File.CreateSymbolicLink(folder.At("link"), folder.At("pipe"));
         using var writer = Process.Start("sh", ["-c", "mkfifo \"$0\"; : > \"$0\"", folder.At("pipe")]);
         await Polling.UntilAsync(() => File.Exists(folder.At("pipe")), "the pipe is there");
-        using var watch = new ProcessWatch(folder.At(file)).Begin(() => { });
+        using var watch = new ProcessWatch(folder.At(file)).Start(() => { });
         var hasEnded = writer.WaitForExit(TimeSpan.FromSeconds(isOpened ? 60 : 1));
         writer.Kill();
         Assert.Equal(isOpened, hasEnded);

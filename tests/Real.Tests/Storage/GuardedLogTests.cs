@@ -60,7 +60,7 @@ public sealed class GuardedLogTests : IDisposable
         {
             using var log = new GuardedLog(_folder.At("log"));
             await log.RecoverAsync();
-            answer = log.Ask(Encoding.UTF8.GetBytes(request));
+            answer = log.HandleRequest(Encoding.UTF8.GetBytes(request));
         }
 
         return answer;

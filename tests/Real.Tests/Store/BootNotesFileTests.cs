@@ -11,7 +11,7 @@ public sealed class BootNotesFileTests : IDisposable
 
     private string Socket => _folder.At("n1.sock");
 
-    private string Notes => BootNotesFile.PathOf(Socket);
+    private string Notes => BootNotesFile.GetPath(Socket);
 
     public void Dispose() => _folder.Dispose();
 

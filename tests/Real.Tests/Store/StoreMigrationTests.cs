@@ -60,7 +60,7 @@ public sealed class StoreMigrationTests : IDisposable
     public void A_damaged_store_is_refused_and_left_as_it_is()
     {
         var journal = File.ReadAllBytes(_cluster.At("c/data/journal"));
-        journal[Journal.HeaderLength + Journal.BatchHeader] ^= 1;
+        journal[Journal.HeaderLength + Journal.BatchHeaderLength] ^= 1;
         File.WriteAllBytes(_cluster.At("c/data/journal"), journal);
         Assert.Contains("damaged", Assert.Throws<StoreFault>(() => Open(_cluster, "c", Migration("c"))).Message);
         Assert.Equal(journal, File.ReadAllBytes(_cluster.At("c/data/journal")));

@@ -47,7 +47,7 @@ public sealed class StoreReserveTests : IDisposable
     public void A_program_that_takes_the_lent_space_leaves_the_journal_enough_to_leave()
     {
         using var files = new RecordFiles(Store);
-        using (files.Reserve.Lend(isNeeded: true)) _disk.FillBlocks();
+        using (files.Reserve.Lend(force: true)) _disk.FillBlocks();
         Assert.False(files.Reserve.Measure()!.HasReserve);
         for (var i = 0; i < 20; i++) files.Append([Change(1)]);
         _disk.Free();
@@ -60,7 +60,7 @@ public sealed class StoreReserveTests : IDisposable
     {
         using var files = new RecordFiles(Store);
         _disk.FillBlocks();
-        using (files.Reserve.LendForFiles())
+        using (files.Reserve.LendForConfigurationFiles())
         {
             File.WriteAllBytes(_folder.At("disk/cluster.yaml"), new byte[10_000]);
             _disk.FillBlocks();

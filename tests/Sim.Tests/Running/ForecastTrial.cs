@@ -110,7 +110,7 @@ internal sealed class ForecastTrial
                 return new Forecast(now with { Tickets = [] });
             case 1 or 2 or 3 when watched.Count > 0:
                 var (resource, code) = (OneOf<Resource>(watched), OneOf(1, 7, 7, 5, 6));
-                forecast.Report(resource.Index, node, AgentAction.Monitor, isProbe: false, code);
+                forecast.InjectResult(resource.Index, node, AgentAction.Monitor, isProbe: false, code);
                 return With(
                     "op-inject",
                     $"fail-resource: {{id: {resource.Id}, node: {name}, action: monitor, rc: {code}, count: 1}}");

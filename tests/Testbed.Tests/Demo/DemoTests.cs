@@ -26,10 +26,11 @@ public sealed class DemoTests
     [Fact]
     public void The_address_moves_and_is_never_in_two_places()
     {
-        var (run, frames) = DemoCommand.Play(1);
+        var (run, frames) = DemoCommand.RunScenario(1);
         Assert.Equal(Ocf.Scenarios.Verdict.Held, run.Verdict);
-        Assert.All(frames, frame => Assert.InRange(frame.Nodes.Count(node => node.Runs == "vip"), 0, 1));
-        var owners = frames.SelectMany(frame => frame.Nodes).Where(node => node.Runs != "").Select(node => node.Name);
+        Assert.All(frames, frame => Assert.InRange(frame.Nodes.Count(node => node.ActiveResources == "vip"), 0, 1));
+        var owners =
+            frames.SelectMany(frame => frame.Nodes).Where(node => node.ActiveResources != "").Select(node => node.Name);
         Assert.Contains("alice", owners);
         Assert.Contains(owners, owner => owner != "alice");
     }
@@ -37,7 +38,7 @@ public sealed class DemoTests
     [Fact]
     public void The_last_screen_shows_the_nodes_and_the_latest_events()
     {
-        var (_, frames) = DemoCommand.Play(1);
+        var (_, frames) = DemoCommand.RunScenario(1);
         var text = new StringWriter();
         var console = AnsiConsole.Create(new AnsiConsoleSettings
         {
@@ -46,7 +47,7 @@ public sealed class DemoTests
             Out = new AnsiConsoleOutput(text),
         });
         console.Profile.Width = 100;
-        console.Write(DemoScreen.Draw(frames, frames.Count - 1, frames[^1].At));
+        console.Write(DemoScreen.BuildScreen(frames, frames.Count - 1, frames[^1].At));
         Assert.Contains("three nodes, one address", text.ToString());
         Assert.Matches("│ alice +│ quorate +│ alice bob carol +│ vip +│", text.ToString());
         Assert.Contains(frames.Last(frame => frame.Description != "").Description, text.ToString());
@@ -55,7 +56,7 @@ public sealed class DemoTests
     [Fact]
     public void The_picture_is_svg_with_a_row_for_each_node()
     {
-        var (_, frames) = DemoCommand.Play(1);
+        var (_, frames) = DemoCommand.RunScenario(1);
         using var stream = new MemoryStream();
         DemoTimeline.Write(frames, stream);
         var svg = XDocument.Parse(Encoding.UTF8.GetString(stream.ToArray()));

@@ -25,10 +25,10 @@ public sealed class DeterminismCommandTests
             if [ "${DOTNET_TieredCompilation:-}" = 0 ]; then exec dotnet '{{library}}' "$@"; fi
             dotnet '{{library}}' "$@" | sed -e 's/^4 .*/4 0000000000000000/'
             """;
-        var usual = Twins.Program;
-        Twins.Program = ["sh", "-c", script, "sh"];
+        var usual = TwoProcessComparer.CommandLine;
+        TwoProcessComparer.CommandLine = ["sh", "-c", script, "sh"];
         var run = await ProgramRun.Of("sim", "check-determinism", SplitBrain, "--runs", "5");
-        Twins.Program = usual;
+        TwoProcessComparer.CommandLine = usual;
         Assert.Equal(ExitCode.Nondeterministic, run.ExitCode);
         Assert.Contains("two-node-split-brain: 1 seed gave two different runs\n", run.Output);
         Assert.Contains("seed 4: the first 4 events are the same; then\n", run.Output);

@@ -24,7 +24,7 @@ public sealed class FailoverTests
     {
         var failover = new FailoverLog(Log).Find("n1", Died, DateTimeOffset.MaxValue);
         Assert.NotNull(failover);
-        Assert.Equal([1010, 1050, 1160, 1400, 1410, 1510], failover.Ends.Select(end => end.TotalMilliseconds));
+        Assert.Equal([1010, 1050, 1160, 1400, 1410, 1510], failover.PhaseEnds.Select(end => end.TotalMilliseconds));
         var text = new StringWriter();
         FailoverReport.WritePage([failover], text);
         FailoverReport.WriteCsv([failover], text);

@@ -10,7 +10,7 @@ public sealed class MatrixTests
         new(Cell("loss", isCoordinator: true, 5), [Run(1, 3), Run(2, 3.25)], TimeSpan.FromSeconds(3)),
         new(
             Cell("loss", isCoordinator: false, 5),
-            [Run(1, 3), Run(2, 9, views: 13), Run(3, 4) with { IsHealthyNodeFenced = true, Broken = "L2" }],
+            [Run(1, 3), Run(2, 9, views: 13), Run(3, 4) with { IsHealthyNodeFenced = true, BrokenInvariant = "L2" }],
             TimeSpan.FromSeconds(3)),
         new(Cell("pauses", isCoordinator: false, 5), [Run(1, 3.5), Run(2, 4.5)], TimeSpan.FromSeconds(3)),
     ];
@@ -37,7 +37,7 @@ public sealed class MatrixTests
         Assert.Equal(78, GrayCell.All.Select(cell => cell.Name).Distinct().Count());
         foreach (var cell in GrayCell.All)
         {
-            var text = cell.Write(SeedSet.One, TimeSpan.FromSeconds(4));
+            var text = cell.ToScenarioText(SeedSet.One, TimeSpan.FromSeconds(4));
             Assert.Empty(ScenarioReader.Read(text, cell.Name).Diagnostics);
             Assert.Equal(ScenarioLayout.Format(text), text);
         }

@@ -63,18 +63,18 @@ public sealed class ExhaustiveTests : IDisposable
         var moments = new List<string>();
         (string, string)[] cells = [("power-n1", "standby-n2"), ("stop-app", "process-n2"), ("hang-n1", "blackout")];
         foreach (var (first, second) in cells)
-            Assert.True(Sim.Coyote.CoyoteSearch.Exhaust(choose =>
+            Assert.True(Sim.Coyote.CoyoteSearch.RunExhaustively(choose =>
             {
                 var sequence = new FaultSequence(space, [Named(first), Named(second)], choose);
-                if (sequence.Play(1) is not { } outcome) return;
-                var scenario = RehearsedCluster.ReadWhole(space.Frame.Write("replay", "", 1, outcome.Steps));
+                if (sequence.Execute(1) is not { } outcome) return;
+                var scenario = RehearsedCluster.ParseScenario(space.Frame.Write("replay", "", 1, outcome.Steps));
                 var observer = new RunObserver(space.Cluster.Services);
                 var replay = ScenarioRunner.Run(scenario, 1, new RunOptions { Listener = observer.Observe });
                 var spans = observer.OutagesSince(space.Cluster.Services[0], replay.Deeds[0].At);
                 var down = new TimeSpan(spans.Sum(each => each.Until - each.From));
                 Assert.Equal(Verdict.Held, replay.Verdict);
                 if (outcome.Operator == OperatorNeed.None)
-                    Assert.Equal(outcome.DowntimeSeconds, JsonText.Seconds(down));
+                    Assert.Equal(outcome.DowntimeSeconds, JsonText.ToSeconds(down));
                 if (first == "power-n1") moments.Add(outcome.Faults[1]);
             }));
         string[] expected =
@@ -91,7 +91,7 @@ public sealed class ExhaustiveTests : IDisposable
         var space = SpaceOf(Pair, depth: 2);
         SearchedFault[] faults =
             [.. space.Faults.Where(each => each.Name is "death-app" or "maintenance-n1").Reverse()];
-        var outcome = new FaultSequence(space, faults, _ => 0).Play(1);
+        var outcome = new FaultSequence(space, faults, _ => 0).Execute(1);
         Assert.Equal((OperatorNeed.Repair, 0), (outcome?.Operator, outcome?.Broken.Count));
     }
 
@@ -100,7 +100,7 @@ public sealed class ExhaustiveTests : IDisposable
     {
         var space = SpaceOf(File.ReadAllText($"{ProgramRun.Root}/samples/architectures/trio-storage.yaml"), depth: 2);
         SearchedFault[] faults = [.. space.Faults.Where(each => each.Name is "device-lun" or "blackout").Reverse()];
-        var outcome = new FaultSequence(space, faults, _ => 0).Play(1);
+        var outcome = new FaultSequence(space, faults, _ => 0).Execute(1);
         Assert.Equal((2, OperatorNeed.Repair), (outcome?.Faults.Count, outcome?.Operator));
     }
 
@@ -211,9 +211,10 @@ public sealed class ExhaustiveTests : IDisposable
     [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void Each_fault_of_a_rehearsal_is_searched(string example)
     {
-        var space = new SearchSpace(RehearsedCluster.Of(SampleClusters.Read(example), new(new(), new(), [])), 2, false);
+        var space =
+            new SearchSpace(RehearsedCluster.Prepare(SampleClusters.Read(example), new(new(), new(), [])), 2, false);
         Assert.All(
-            RehearsedFault.For(space.Cluster.Given).Select(each => Regex.Replace(each.Name, "^.*-with-", "device-")),
+            RehearsedFault.For(space.Cluster.Original).Select(each => Regex.Replace(each.Name, "^.*-with-", "device-")),
             name => Assert.Contains(space.Faults, each => each.Name.StartsWith(name, StringComparison.Ordinal)));
         Assert.Distinct(space.Faults.Select(each => each.Name));
     }
@@ -261,7 +262,7 @@ public sealed class ExhaustiveTests : IDisposable
     private static FaultMatrix Read(string json) => MatrixOutput.Read(JsonElement.Parse(json));
 
     private SearchSpace SpaceOf(string cluster, int depth) => new(
-        RehearsedCluster.Of(
+        RehearsedCluster.Prepare(
             RehearsedInput.Read([Save(cluster)], new Terminal(TextWriter.Null, TextWriter.Null)).Source.Cluster,
             new(new(), new(), [])),
         depth, isFull: false);

@@ -131,14 +131,14 @@ public sealed class HazardTests : IDisposable
     {
         var byName = space.Faults.ToDictionary(each => each.Name);
         SearchedFault?[] faults = [byName[first], second is null ? null : byName[second]];
-        return new FaultSequence(space, faults, _ => isSimultaneous ? 1 : 0).Play(1)
+        return new FaultSequence(space, faults, _ => isSimultaneous ? 1 : 0).Execute(1)
             ?? throw new InvalidOperationException("no target");
     }
 
     private static SearchSpace SpaceOf(string path)
     {
         var input = RehearsedInput.Read([path], new Terminal(TextWriter.Null, TextWriter.Null));
-        return new(RehearsedCluster.Of(input.Source.Cluster, new(new(), new(), [])), depth: 2, isFull: false);
+        return new(RehearsedCluster.Prepare(input.Source.Cluster, new(new(), new(), [])), depth: 2, isFull: false);
     }
 
     private string Save(string text)

@@ -97,9 +97,9 @@ public sealed class OddClusterTests : IDisposable
     public void An_unsafe_pair_is_told_its_loss_and_tries_wait_for_all()
     {
         var pair = ImportedCluster.Read((Cib, File.ReadAllText(Path.Combine(ProgramRun.Root, Cib))), null).Cluster;
-        var cluster = RehearsedCluster.Of(
+        var cluster = RehearsedCluster.Prepare(
             pair with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: false) }, new(new(), new(), []));
-        Assert.True(cluster.With(new Remedies(cluster).ForRandomFaults(null).First())?.Cluster.Quorum.Waits);
+        Assert.True(cluster.TryApply(new Remedies(cluster).ForRandomFaults(null).First())?.Cluster.Quorum.Waits);
         var agreement = Scenarios.StateTestbed.StateAgreement;
         Assert.Contains("can be lost", RehearsalRow.Explain(new(agreement, null), cluster));
     }

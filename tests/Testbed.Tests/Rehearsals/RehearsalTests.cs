@@ -17,11 +17,11 @@ public sealed class RehearsalTests
     [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void Every_cell_is_a_scenario_without_a_warning_in_the_usual_layout(string example)
     {
-        var cluster = RehearsedCluster.Of(SampleClusters.Read(example), new KnownTimes(new(), new(), []));
+        var cluster = RehearsedCluster.Prepare(SampleClusters.Read(example), new KnownTimes(new(), new(), []));
         foreach (var service in cluster.Services)
-        foreach (var fault in RehearsedFault.For(cluster.Given))
+        foreach (var fault in RehearsedFault.For(cluster.Original))
         {
-            var text = new RehearsalCell(cluster, fault, [service], default).Write(service, SeedSet.One);
+            var text = new RehearsalCell(cluster, fault, [service], default).WriteScenario(service, SeedSet.One);
             Assert.Empty(ScenarioReader.Read(text, example).Diagnostics);
             Assert.Equal(ScenarioLayout.Format(text), text);
         }

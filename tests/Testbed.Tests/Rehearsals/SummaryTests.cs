@@ -23,8 +23,8 @@ public sealed class SummaryTests
         var resources = Enumerable.Range(1, 20)
             .Select(i => $"  - {{id: the-web-service-of-the-department-number-{i}, agent: 'ocf:heartbeat:Dummy'}}\n");
         var report = await RehearseAsync($"{Unfenced}resources:\n{string.Concat(resources)}");
-        var summary = report[..report.IndexOf($"\n\n{RehearsalText.DetailsRule}", StringComparison.Ordinal)];
-        Assert.InRange(LineWrapping.Height(summary, 80), 20, 24);
+        var summary = report[..report.IndexOf($"\n\n{RehearsalText.DetailsSeparator}", StringComparison.Ordinal)];
+        Assert.InRange(LineWrapping.CountRows(summary, 80), 20, 24);
         Assert.Matches(@"and \d+ more services, \d+ failing", summary);
         Assert.Contains("\n1. Turn fencing on", summary);
         Assert.DoesNotContain("\n4. ", summary);

@@ -79,7 +79,7 @@ public sealed partial class ResultFilesTests
     [Fact]
     public void A_clock_is_less_than_another_exactly_if_messages_lead_from_one_to_the_other()
     {
-        var entries = ShivizLog.Entries(Shown.Results).ToList();
+        var entries = ShivizLog.BuildEntries(Shown.Results).ToList();
         var leads = Paths(entries);
         for (var i = 0; i < entries.Count; i++)
         for (var j = 0; j < entries.Count; j++)
@@ -97,9 +97,9 @@ public sealed partial class ResultFilesTests
         var table = new MetricTable(StandardTestbed.Testbed);
         long[] values = [.. Enumerable.Range(0, 600_000)];
         table.Add(1, new Dictionary<string, IReadOnlyList<long>> { ["view_count"] = values });
-        Assert.False(table.IsCutShort);
+        Assert.False(table.IsTruncated);
         table.Add(2, new Dictionary<string, IReadOnlyList<long>> { ["view_count"] = values });
-        Assert.True(table.IsCutShort);
+        Assert.True(table.IsTruncated);
         Assert.Equal(1_000_000, table.Values.Count);
     }
 
@@ -108,21 +108,21 @@ public sealed partial class ResultFilesTests
     {
         var lines = Shown.Text(ReproText.Write).Split('\n');
         Assert.Equal("./ocf sim run scenarios/lie.yaml --seed 1", lines[0]);
-        Assert.Equal($"trace hash {SimulatedRun.Hash(Shown.Results.Shown.TraceHash)}", lines[2]);
+        Assert.Equal($"trace hash {SimulatedRun.FormatHash(Shown.Results.ShownRun.TraceHash)}", lines[2]);
     }
 
     [Fact]
     [Needs(Need.Fonts)]
     public void Pictures_are_drawn()
     {
-        foreach (var plot in new Action<ScenarioResults, Stream>[] { Plots.Availability, Plots.Messages })
+        foreach (var plot in new Action<ScenarioResults, Stream>[] { Plots.PlotAvailability, Plots.PlotMessageRates })
             Assert.Equal("PNG"u8.ToArray(), Shown.Bytes(stream => plot(Shown.Results, stream))[1..4]);
     }
 
     [Fact]
     public void Messages_are_counted_by_the_second()
     {
-        var rates = MessageRates.Of(Shown.Results.Recording, Shown.Results.Shown.VirtualTime);
+        var rates = MessageRates.FromRecording(Shown.Results.Recording, Shown.Results.ShownRun.VirtualTime);
         var messages = Shown.Results.Recording.Events.Count(each => each.Kind == RecordedKind.Message);
         Assert.Equal(messages, rates.Heartbeats.Sum() + rates.Others.Sum());
         Assert.All(rates.Heartbeats.Skip(1).Take(18), rate => Assert.InRange(rate, 9, 11));
@@ -133,7 +133,7 @@ public sealed partial class ResultFilesTests
     [Fact]
     public void A_fault_that_nothing_ends_is_in_force_until_the_end()
     {
-        var end = Shown.Results.Shown.VirtualTime;
+        var end = Shown.Results.ShownRun.VirtualTime;
         Assert.Equal(
             [new FaultWindow(TimeSpan.FromSeconds(10), end), new FaultWindow(TimeSpan.FromSeconds(20), end)],
             FaultWindow.All(Shown.Results));

@@ -15,7 +15,7 @@ public sealed class LastRunTests : IDisposable
     public void Figures_that_changed_are_shown_with_what_they_were()
     {
         Leave(Measured(1_310_000, 1_320_000, 3_000_000));
-        var report = LastRun.Beside(Report(Measured(1_370_000, 1_380_000, 3_000_000)), _folder, _warnings);
+        var report = LastRun.AttachMetrics(Report(Measured(1_370_000, 1_380_000, 3_000_000)), _folder, _warnings);
         Assert.Contains("| 3 | 1.38 s (was 1.32 s) | 3.00 s | 3.00 s |", MarkdownReport.Render(report));
         Assert.Equal("", _warnings.ToString());
     }
@@ -23,7 +23,7 @@ public sealed class LastRunTests : IDisposable
     [Fact]
     public void The_first_run_stands_alone()
     {
-        var report = LastRun.Beside(Report(Measured(1_370_000)), _folder, _warnings);
+        var report = LastRun.AttachMetrics(Report(Measured(1_370_000)), _folder, _warnings);
         Assert.Contains("| 1 | 1.37 s | 1.37 s | 1.37 s |", MarkdownReport.Render(report));
         Assert.Equal("", _warnings.ToString());
     }
@@ -36,7 +36,7 @@ public sealed class LastRunTests : IDisposable
     public void Figures_that_cannot_be_read_are_left_out_and_it_is_said(string text, string why)
     {
         Leave(text);
-        var report = LastRun.Beside(Report(Measured(1_370_000)), _folder, _warnings);
+        var report = LastRun.AttachMetrics(Report(Measured(1_370_000)), _folder, _warnings);
         Assert.DoesNotContain("(was", MarkdownReport.Render(report));
         Assert.Contains("metrics.csv: ", _warnings.ToString());
         Assert.Contains(why, _warnings.ToString());

@@ -9,7 +9,7 @@ public sealed class EventColumnsTests
     private static readonly TimelineRun Run = LyingSwitch.Run;
 
     private static readonly int Others =
-        Run.Recording.Events.Count(one => PageWords.Class(one.Content) != PageWords.Heartbeat);
+        Run.Recording.Events.Count(one => PageWords.GetCategory(one.Content) != PageWords.Heartbeat);
 
     [Fact]
     public void A_short_run_is_there_with_every_event()
@@ -26,16 +26,16 @@ public sealed class EventColumnsTests
         var columns = new EventColumns(Run, Others + 60);
         Assert.InRange(columns.KeepEvery, 2, int.MaxValue);
         Assert.InRange(Column(columns, "n").Length, Others + 1, Others + 60);
-        Assert.Equal(0, columns.From);
+        Assert.Equal(0, columns.OmittedBefore);
     }
 
     [Fact]
     public void A_much_longer_one_keeps_its_end()
     {
         var columns = new EventColumns(Run, Others - 50);
-        Assert.InRange(columns.From, 1, Run.End);
+        Assert.InRange(columns.OmittedBefore, 1, Run.End);
         Assert.InRange(Column(columns, "n").Length, 1, Others - 49);
-        var last = Run.Recording.Events.Last(one => PageWords.Class(one.Content) != PageWords.Heartbeat);
+        var last = Run.Recording.Events.Last(one => PageWords.GetCategory(one.Content) != PageWords.Heartbeat);
         Assert.Equal(last.Number, Column(columns, "n").Sum());
     }
 

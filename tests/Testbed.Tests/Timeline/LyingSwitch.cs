@@ -7,6 +7,6 @@ internal static class LyingSwitch
 {
     public const string File = "scenarios/fencing/a-power-switch-that-lies-causes-split-brain.yaml";
 
-    public static TimelineRun Run { get; } = TimelineRun.Make(
+    public static TimelineRun Run { get; } = TimelineRun.Record(
         ScenarioFiles.Read(Path.Combine(ProgramRun.Root, File)).Value ?? throw new InvalidOperationException(File), 1);
 }

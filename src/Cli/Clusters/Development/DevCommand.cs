@@ -13,21 +13,21 @@ internal static class DevCommand
 
     public static Command Create(Terminal terminal)
     {
-        var nodes = NumberOption.Create("--nodes", "N", "How many nodes", defaultValue: 3, most: MaxNodes);
+        var nodes = NumberOption.Create("--nodes", "N", "How many nodes", defaultValue: 3, max: MaxNodes);
         var port = NumberOption.Create(
             "--port",
             "PORT",
             "The UDP port of n1; the others follow",
             defaultValue: 15415,
-            least: 1024,
+            min: 1024,
             ushort.MaxValue - MaxNodes);
         var token = NumberOption.Create(
-            "--token", "SECONDS", "Silence after which a node is lost", defaultValue: 3, most: 60);
+            "--token", "SECONDS", "Silence after which a node is lost", defaultValue: 3, max: 60);
         var noMonitor = new Option<bool>("--no-monitor") { Description = "Start no monitors, and so no live page" };
         var machine = new Option<string?>("--machine") { Description = "Be the process of one machine", Hidden = true };
         var command = new Command("dev", "Run a real cluster with fencing on this machine, without root, until Ctrl-C")
         {
-            nodes, port, token, noMonitor, machine, Power(),
+            nodes, port, token, noMonitor, machine, CreatePower(),
         };
         command.SetAction(async parsed =>
         {
@@ -38,18 +38,18 @@ internal static class DevCommand
                         .RunAsync(parsed.GetValue(port), parsed.GetValue(token));
 
                 // The hidden option makes this process one machine of a cluster that its parent runs.
-                using var running = DevCluster.Share(Folder);
+                using var sharedLock = DevCluster.LockShared(Folder);
                 return new DevMachine(new MachineFolder(Folder, name), !parsed.GetValue(noMonitor), terminal).Run();
             }
-            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                throw new CommandFailure(ExitCode.CannotCreate, $"{fault.Message} XDG_STATE_HOME sets the folder.");
+                throw new CommandFailure(ExitCode.CannotCreate, $"{exception.Message} XDG_STATE_HOME sets the folder.");
             }
         });
         return command;
     }
 
-    private static Command Power()
+    private static Command CreatePower()
     {
         var node = new Argument<string>("NODE") { Description = "Such as n1" };
         var state = new Argument<string>("STATE") { Description = "'on' also starts a node that has stopped" };
@@ -58,18 +58,18 @@ internal static class DevCommand
         command.SetAction(async (parsed, stop) =>
         {
             var machine = new MachineFolder(Folder, parsed.GetRequiredValue(node));
-            var absent = new CommandFailure(ExitCode.NotConnected, "no development cluster runs");
-            if (!File.Exists(NodeSocket.LinkIn(Folder))) throw absent;
+            var notRunning = new CommandFailure(ExitCode.NotConnected, "no development cluster runs");
+            if (!File.Exists(NodeSocket.GetLinkPath(Folder))) throw notRunning;
             if (machine.Name.Contains('/') || !File.Exists(machine.Config))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"the development cluster has no '{machine.Name}'");
-            using var limit = ClientCommand.Limited(TimeSpan.FromMinutes(1), stop);
+            using var timeout = ClientCommand.CreateTimeoutSource(TimeSpan.FromMinutes(1), stop);
             try
             {
-                await machine.SwitchAsync(parsed.GetRequiredValue(state), limit.Token);
+                await machine.SwitchAsync(parsed.GetRequiredValue(state), timeout.Token);
             }
             catch (OperationCanceledException)
             {
-                throw absent;
+                throw notRunning;
             }
         });
         return command;

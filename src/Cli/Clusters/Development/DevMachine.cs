@@ -13,30 +13,30 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
 
     // Process ids; zero while the process is not running.
-    private int _node, _monitor;
+    private int _nodePid, _monitorPid;
 
     /// <summary>Runs until its standard input ends, which it also does if the parent is killed.</summary>
     public int Run()
     {
         if (!Libc.AdoptOrphans())
             throw new CommandFailure(ExitCode.Unavailable, $"prctl: {Marshal.GetLastPInvokeErrorMessage()}");
-        using var end = new EndSignals();
+        using var signals = new EndSignals();
         var interval = (int)MachineFolder.PollInterval.TotalMilliseconds;
         try
         {
             // The poll of standard input (descriptor 0) both paces the loop and detects the end of the input.
-            while (!end.Token.IsCancellationRequested
-                && Libc.Poll([new() { Wanted = Libc.Readable }], count: 1, interval) <= 0)
+            while (!signals.Token.IsCancellationRequested
+                && Libc.Poll([new() { RequestedEvents = Libc.Readable }], count: 1, interval) <= 0)
             {
                 Reap();
-                Serve("off", PowerOff);
-                Serve("on", PowerOn);
+                HandleRequest("off", PowerOff);
+                HandleRequest("on", PowerOn);
             }
 
             // Stop the node gracefully, because only a resource's agent can undo side effects such as a mount.
-            if (_node != 0) Libc.Signal(_node, Libc.Terminate);
+            if (_nodePid != 0) Libc.Signal(_nodePid, Libc.Terminate);
             var clock = Stopwatch.StartNew();
-            while (_node != 0 && clock.Elapsed < StopTimeout)
+            while (_nodePid != 0 && clock.Elapsed < StopTimeout)
             {
                 Thread.Sleep(interval);
                 Reap();
@@ -51,43 +51,44 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     }
 
     /// <summary>Carries out a power request if its file exists, and deletes the file to acknowledge it.</summary>
-    private void Serve(string request, Action serve)
+    private void HandleRequest(string request, Action action)
     {
-        if (!File.Exists(folder.At(request))) return;
-        serve();
+        if (!File.Exists(folder.PathOf(request))) return;
+        action();
         terminal.Error.WriteLine($"{folder.Name}: power {request}");
-        File.Delete(folder.At(request));
+        File.Delete(folder.PathOf(request));
     }
 
     private void PowerOn()
     {
-        Directory.CreateDirectory(folder.Run);
-        Environment.SetEnvironmentVariable("HA_RSCTMP", folder.Run);
-        Environment.SetEnvironmentVariable("HA_VARRUN", folder.Run);
+        Directory.CreateDirectory(folder.RunFolder);
+        Environment.SetEnvironmentVariable("HA_RSCTMP", folder.RunFolder);
+        Environment.SetEnvironmentVariable("HA_VARRUN", folder.RunFolder);
         Environment.SetEnvironmentVariable("NOTIFY_SOCKET", null);
-        if (_node == 0)
-            _node = Start(
-                folder.Log, folder.ProcessId, "node", "run", "--no-realtime", "--config", folder.Config,
-                "--node", folder.Name, "--data", folder.At("data"), "--socket", folder.Socket,
-                "--fence-agents", folder.Cluster, "--agents", AgentHost.StandardRoot);
+        if (_nodePid == 0)
+            _nodePid = Start(
+                folder.Log, folder.PidFile, "node", "run", "--no-realtime", "--config", folder.Config,
+                "--node", folder.Name, "--data", folder.PathOf("data"), "--socket", folder.Socket,
+                "--fence-agents", folder.ClusterFolder, "--agents", AgentHost.StandardRoot);
         // Pick a free port, so that several clusters can run. Reuse it after a reboot, so that an open page keeps
         // working.
-        if (_monitor == 0 && hasMonitor)
-            _monitor = Start(
-                folder.MonitorLog, folder.MonitorProcessId, "monitor", "--socket", folder.Socket,
-                "--state-dir", folder.At("monitor"), "--listen", folder.MonitorAddress ?? "127.0.0.1:0");
+        if (_monitorPid == 0 && hasMonitor)
+            _monitorPid = Start(
+                folder.MonitorLog, folder.MonitorPidFile, "monitor", "--socket", folder.Socket,
+                "--state-dir", folder.PathOf("monitor"), "--listen", folder.MonitorAddress ?? "127.0.0.1:0");
     }
 
     /// <summary>Starts <c>ocf</c> with its output appended to a log, and stores and returns its process id.</summary>
-    private static int Start(string log, string idFile, params string[] command)
+    private static int Start(string log, string pidFile, params string[] command)
     {
-        string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.Program, .. command];
-        var started = Spawn.Detached(Launch.Of(["/bin/sh", .. arguments]), 0, 1, 2);
+        string[] arguments =
+            ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.SelfCommand, .. command];
+        var pid = Spawn.StartDetached(Launch.ForCommand(["/bin/sh", .. arguments]), 0, 1, 2);
         // A negative result is the negated error number.
-        if (started < 0)
-            throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-started)}");
-        File.WriteAllText(idFile, $"{started}\n");
-        return started;
+        if (pid < 0)
+            throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-pid)}");
+        File.WriteAllText(pidFile, $"{pid}\n");
+        return pid;
     }
 
     /// <summary>
@@ -97,27 +98,27 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     private void PowerOff()
     {
         // Kill the monitor first, because a machine without power could not report that its node has ended.
-        if (_monitor != 0) Libc.Signal(_monitor, Libc.Kill);
-        if (_node != 0) Libc.Signal(_node, Libc.Kill);
-        _node = 0;
+        if (_monitorPid != 0) Libc.Signal(_monitorPid, Libc.Kill);
+        if (_nodePid != 0) Libc.Signal(_nodePid, Libc.Kill);
+        _nodePid = 0;
 
         // The children of a killed process become children of this one, so repeat until none is left.
         while (Reap())
         {
-            foreach (var process in Directory.EnumerateDirectories("/proc"))
-                if (int.TryParse(Path.GetFileName(process), out var id) && IsChild(process))
+            foreach (var procFolder in Directory.EnumerateDirectories("/proc"))
+                if (int.TryParse(Path.GetFileName(procFolder), out var id) && IsChild(procFolder))
                     Libc.Signal(id, Libc.Kill);
             Thread.Sleep(1);
         }
 
-        if (!Directory.Exists(folder.Run)) return;
+        if (!Directory.Exists(folder.RunFolder)) return;
         ForgetNode();
         // Forget the boot id. The kernel's does not change, so the node would mistake the power cycle for a process
         // restart.
-        var boot = folder.At("data/agents/boot");
-        if (File.Exists(boot)) File.Delete(boot);
-        File.Delete(BootNotesFile.PathOf(folder.Socket));
-        Directory.Delete(folder.Run, recursive: true);
+        var bootIdFile = folder.PathOf("data/agents/boot");
+        if (File.Exists(bootIdFile)) File.Delete(bootIdFile);
+        File.Delete(BootNotesFile.GetPath(folder.Socket));
+        Directory.Delete(folder.RunFolder, recursive: true);
     }
 
     /// <summary>Reaps all children that have exited, and returns whether any child is still running.</summary>
@@ -126,10 +127,10 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         while (true)
         {
             // The result is a process id, 0 if all children are still running, or negative if there are none.
-            var ended = Libc.Wait(process: -1, out var status, Libc.WaitNoHang);
-            if (ended <= 0) return ended == 0;
-            if (ended == _monitor) ForgetMonitor();
-            if (ended != _node) continue;
+            var pid = Libc.Wait(process: -1, out var status, Libc.WaitNoHang);
+            if (pid <= 0) return pid == 0;
+            if (pid == _monitorPid) ForgetMonitor();
+            if (pid != _nodePid) continue;
             ForgetNode();
             terminal.Error.WriteLine($"{folder.Name}: the node has {(status == 0 ? "stopped" : "died")}");
         }
@@ -137,26 +138,26 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
 
     private void ForgetMonitor()
     {
-        _monitor = 0;
-        if (File.Exists(folder.MonitorProcessId)) File.Delete(folder.MonitorProcessId);
+        _monitorPid = 0;
+        if (File.Exists(folder.MonitorPidFile)) File.Delete(folder.MonitorPidFile);
     }
 
     private void ForgetNode()
     {
-        _node = 0;
+        _nodePid = 0;
         File.Delete(folder.Socket);
-        File.Delete(folder.ProcessId);
+        File.Delete(folder.PidFile);
     }
 
-    private static bool IsChild(string process)
+    private static bool IsChild(string procFolder)
     {
         try
         {
             // The format is "pid (name) state ppid ...", and the name may contain spaces and parentheses.
-            var fields = File.ReadAllText($"{process}/stat").Split(')')[^1].Split(' ');
+            var fields = File.ReadAllText($"{procFolder}/stat").Split(')')[^1].Split(' ');
             return fields is [_, _, var parent, ..] && parent == $"{Environment.ProcessId}";
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return false;
         }

@@ -4,26 +4,26 @@ namespace Ocf.Cli;
 /// The paths of the files of one machine in a development cluster. The fence agent <c>fence_dev</c> uses the same
 /// paths.
 /// </summary>
-internal sealed record MachineFolder(string Cluster, string Name)
+internal sealed record MachineFolder(string ClusterFolder, string Name)
 {
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    public string Config => At("cluster.yaml");
+    public string Config => PathOf("cluster.yaml");
 
-    public string Log => At("log");
+    public string Log => PathOf("log");
 
     /// <summary>The folder for volatile files, like <c>/run</c>. It exists while the machine has power.</summary>
-    public string Run => At("run");
+    public string RunFolder => PathOf("run");
 
-    public string Socket => Path.Combine(Cluster, $"{Name}.sock");
+    public string Socket => Path.Combine(ClusterFolder, $"{Name}.sock");
 
     /// <summary>The node's pid file, which exists while the node runs.</summary>
-    public string ProcessId => At("pid");
+    public string PidFile => PathOf("pid");
 
-    public string MonitorLog => At("monitor.log");
+    public string MonitorLog => PathOf("monitor.log");
 
     /// <summary>The monitor's pid file, which exists while the monitor runs.</summary>
-    public string MonitorProcessId => At("monitor.pid");
+    public string MonitorPidFile => PathOf("monitor.pid");
 
     /// <summary>The address that the monitor logged when it first started listening, or null if it has not.</summary>
     public string? MonitorAddress
@@ -39,7 +39,7 @@ internal sealed record MachineFolder(string Cluster, string Name)
         }
     }
 
-    public string At(string file) => Path.Combine(Cluster, Name, file);
+    public string PathOf(string file) => Path.Combine(ClusterFolder, Name, file);
 
     /// <summary>
     /// Requests a power change by creating a file, and waits until the machine's process has deleted it.
@@ -47,7 +47,7 @@ internal sealed record MachineFolder(string Cluster, string Name)
     /// <param name="request"><c>on</c> or <c>off</c>.</param>
     public async Task SwitchAsync(string request, CancellationToken stop)
     {
-        File.OpenHandle(At(request), FileMode.Create, FileAccess.Write, FileShare.ReadWrite).Dispose();
-        while (File.Exists(At(request))) await Task.Delay(PollInterval, stop);
+        File.OpenHandle(PathOf(request), FileMode.Create, FileAccess.Write, FileShare.ReadWrite).Dispose();
+        while (File.Exists(PathOf(request))) await Task.Delay(PollInterval, stop);
     }
 }

@@ -13,21 +13,23 @@ internal static class BackupCommand
         var file = new Argument<string>("FILE") { Description = "The backup; an earlier one is replaced" };
         var local = new Option<bool>("--local") { Description = "Take this node's copy, which needs no quorum" };
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
-        return ClientCommand.CreateVerdict(
+        return ClientCommand.CreateInterruptible(
             "backup", "Save the configuration and the replicated state", [file], [local, timeout],
             async (parsed, cluster, stop) =>
             {
-                using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-                if (!parsed.GetValue(local)) await CatchUpAsync(cluster, limit.Token);
-                var backup = await FetchAsync(cluster, limit.Token);
+                using var deadline =
+                    ClientCommand.CreateTimeoutSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+                if (!parsed.GetValue(local)) await CatchUpAsync(cluster, deadline.Token);
+                var backup = await FetchAsync(cluster, deadline.Token);
                 var path = parsed.GetRequiredValue(file);
                 try
                 {
                     backup.Write(path);
                 }
-                catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+                catch (Exception exception)
+                    when (exception is IOException or UnauthorizedAccessException or ArgumentException)
                 {
-                    throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
+                    throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {exception.Message}");
                 }
 
                 terminal.Output.WriteLine(

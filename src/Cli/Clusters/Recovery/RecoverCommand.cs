@@ -18,29 +18,30 @@ internal static class RecoverCommand
             Description = "All absent members: you confirm that they are off. Without it nothing is changed",
             HelpName = "NODE,...",
         };
-        var after = NumberOption.Optional(
+        var after = NumberOption.CreateOptional(
             "--after-epoch",
             "N",
             "The last known view of the lost nodes, before its dot: fencing tokens pass it",
-            least: 1,
+            min: 1,
             (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Recovery));
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
-        return ClientCommand.CreateVerdict(
+        return ClientCommand.CreateInterruptible(
             "recover",
             "Go on with the survivors after a majority is permanently lost",
             arguments: [],
             [lost, after, timeout],
             async (parsed, cluster, stop) =>
             {
-                using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+                using var deadline =
+                    ClientCommand.CreateTimeoutSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
                 var afterEpoch = (ulong)(parsed.GetValue(after) ?? 0);
-                await RecoverAsync(cluster, parsed.GetValue(lost), afterEpoch, terminal.Output, limit.Token);
+                await RecoverAsync(cluster, parsed.GetValue(lost), afterEpoch, terminal.Output, deadline.Token);
                 return ExitCode.Success;
             });
     }
 
     private static async Task RecoverAsync(
-        Cluster node, string? confirmed, ulong afterEpoch, TextWriter output, CancellationToken stop)
+        Cluster node, string? confirmedLost, ulong afterEpoch, TextWriter output, CancellationToken stop)
     {
         // A request without lost nodes only asks for the plan.
         var planRequest = new RecoverCluster(Lost: default, File: default, By: "");
@@ -49,20 +50,20 @@ internal static class RecoverCommand
         var running = await node.Configuration.GetAsync(stop);
         var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;
         var lost = plan.Lost.Select(cluster.NameOf);
-        Describe(plan, cluster, running.Revision, output);
-        var confirmedNames = confirmed?.Split(',', StringSplitOptions.TrimEntries).ToHashSet();
+        PrintPlan(plan, cluster, running.Revision, output);
+        var confirmedNames = confirmedLost?.Split(',', StringSplitOptions.TrimEntries).ToHashSet();
         if (confirmedNames is null || !confirmedNames.SetEquals(lost))
             throw new RequestRefusedException(
                 "nothing was changed: make sure that all lost nodes are off, then run: "
                 + $"ocf cluster recover --lost {string.Join(',', lost)}");
 
         var removeVotes = new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0");
-        var file = EditCommand.Change(removeVotes, running.File);
+        var file = EditCommand.ApplyEdit(removeVotes, running.File);
         var request = new RecoverCluster(
             plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}", afterEpoch);
         var response = await node.TryCallAsync<RecoveryPlan>(request, stop);
-        if (response?.Parts is [{ Refusal: not "" and var why }])
-            throw new RequestRefusedException(why);
+        if (response?.Parts is [{ Refusal: not "" and var reason }])
+            throw new RequestRefusedException(reason);
         await node.Configuration.WaitForAsync(plan.Revision, Groups.ChangeState.MaxPatience, stop);
 
         // A linearizable read is answered once the survivors have quorum, and their log has a leader.
@@ -73,7 +74,7 @@ internal static class RecoverCommand
             + (plan.Voteless.IsEmpty ? "." : ", then run: ocf node votes NODE 1"));
     }
 
-    private static void Describe(RecoveryPlan plan, ClusterConfiguration cluster, ulong revision, TextWriter output)
+    private static void PrintPlan(RecoveryPlan plan, ClusterConfiguration cluster, ulong revision, TextWriter output)
     {
         output.WriteLine($"survivors: {Names(plan.Survivors)}");
         output.WriteLine($"lost, and taken for off: {Names(plan.Lost)}");

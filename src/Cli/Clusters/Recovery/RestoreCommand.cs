@@ -10,35 +10,35 @@ internal static class RestoreCommand
     public static Command Create(Terminal terminal)
     {
         var file = new Argument<string>("FILE") { Description = "A file of 'ocf cluster backup'" };
-        var after = NumberOption.Optional(
-            "--after-epoch", "N", "The last known view of the cluster, before its dot; the same on all nodes", least: 1,
+        var after = NumberOption.CreateOptional(
+            "--after-epoch", "N", "The last known view of the cluster, before its dot; the same on all nodes", min: 1,
             (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Restore));
         var command = new Command("restore", "Write a backup onto this stopped, empty node; repeat on every node")
         {
             file, Installation.NodeOption(), after,
         };
-        return Installation.Complete(command, terminal, (parsed, here) =>
+        return Installation.ConfigureCommand(command, terminal, (parsed, installation) =>
         {
-            Restore(Read(parsed.GetRequiredValue(file)), (ulong)(parsed.GetValue(after) ?? 0), here, terminal);
+            Restore(Read(parsed.GetRequiredValue(file)), (ulong)(parsed.GetValue(after) ?? 0), installation, terminal);
             return Task.CompletedTask;
         });
     }
 
-    private static void Restore(BackupFile backup, ulong afterEpoch, Installation here, Terminal terminal)
+    private static void Restore(BackupFile backup, ulong afterEpoch, Installation installation, Terminal terminal)
     {
         var file = ConfigurationApplier.Read(backup.ClusterFile, "the cluster file of the backup");
         var cluster = file.Cluster;
-        var self = here.SelfIn(file.Cluster);
+        var self = installation.FindLocalNode(file.Cluster);
         var restoration = new Restoration(backup.Parts, DateTimeOffset.UtcNow.ToUnixTimeSeconds(), afterEpoch);
-        if (restoration.Objection is { } why) throw new CommandFailure(ExitCode.Unsatisfied, why);
-        var data = here.DataOf(cluster.Name, cluster.NameOf(self));
-        if (!backup.TryRestore(restoration, cluster, self, here.Config, data))
-            throw new CommandFailure(ExitCode.Exists, $"{data} has the data of a node; move it away first");
+        if (restoration.Objection is { } objection) throw new CommandFailure(ExitCode.Unsatisfied, objection);
+        var dataFolder = installation.DataDirectoryOf(cluster.Name, cluster.NameOf(self));
+        if (!backup.TryRestore(restoration, cluster, self, installation.ConfigPath, dataFolder))
+            throw new CommandFailure(ExitCode.Exists, $"{dataFolder} has the data of a node; move it away first");
 
         terminal.Output.WriteLine(
-            $"{cluster.NameOf(self)}: restored {here.Config} and {data} as of {backup.Date:u}; "
+            $"{cluster.NameOf(self)}: restored {installation.ConfigPath} and {dataFolder} as of {backup.Date:u}; "
             + $"views begin after epoch {restoration.Epoch}");
-        foreach (var key in here.KeysOf(file).Where(key => !File.Exists(key)))
+        foreach (var key in installation.KeyPathsOf(file).Where(key => !File.Exists(key)))
             terminal.Error.WriteLine(
                 $"warning: {key} is missing; all nodes need the same key, the old one or one from 'ocf node keygen'");
         terminal.Output.WriteLine(
@@ -52,9 +52,9 @@ internal static class RestoreCommand
         {
             return BackupFile.Read(path);
         }
-        catch (InvalidDataException fault)
+        catch (InvalidDataException exception)
         {
-            throw new CommandFailure(ExitCode.Usage, fault.Message);
+            throw new CommandFailure(ExitCode.Usage, exception.Message);
         }
     }
 }

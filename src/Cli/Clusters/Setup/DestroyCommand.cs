@@ -20,28 +20,30 @@ internal static class DestroyCommand
         {
             yes, dryRun, timeout, Installation.NodeOption(),
         };
-        return Installation.Complete(command, terminal, async (parsed, here) =>
+        return Installation.ConfigureCommand(command, terminal, async (parsed, installation) =>
         {
-            var file = ConfigurationApplier.Read(here.Read(), here.Config);
+            var file = ConfigurationApplier.Read(installation.ReadClusterFile(), installation.ConfigPath);
             var cluster = file.Cluster.Name;
-            var node = file.Cluster.Nodes[here.SelfIn(file.Cluster).Index];
-            var data = here.DataOf(cluster, node.Name);
+            var node = file.Cluster.Nodes[installation.FindLocalNode(file.Cluster).Index];
+            var data = installation.DataDirectoryOf(cluster, node.Name);
             CheckOwner(data, node.Name);
             // The cluster file goes last, so that an interrupted command can be repeated.
-            string[] paths = [data, .. here.KeysOf(file), here.Config + ".revision", here.Config];
+            string[] paths = [data, .. installation.KeyPathsOf(file), installation.ConfigPath + ".revision",
+                installation.ConfigPath];
             terminal.Output.WriteLine($"This stops node {node.Name} of cluster {cluster}, and deletes:");
             foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
             if (parsed.GetValue(dryRun))
             {
-                if (await here.StatusOfAsync(node.Name) is { IsQuorate: true, IsOfEarlierRelease: false })
+                if (await installation.TryGetStatusAsync(node.Name) is { IsQuorate: true, IsOfEarlierRelease: false })
                     await ChangeCommand.SendAsync(
-                        new(OperatorAction.Leave), here.SocketOf(node.Name), isDryRun: true, terminal, stop: default);
+                        new(OperatorAction.Leave), installation.SocketPathOf(node.Name), isDryRun: true, terminal,
+                        stop: default);
                 return;
             }
 
             if (!parsed.GetValue(yes)) Confirm(cluster, terminal);
-            await StopAsync(here, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
-            if (here.IsService) await DisableServiceAsync(terminal);
+            await StopAsync(installation, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
+            if (installation.IsService) await DisableServiceAsync(terminal);
             if (Directory.Exists(data)) await DeleteDataAsync(data);
             foreach (var path in paths[1..]) DurableFile.Delete(path);
             terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
@@ -54,8 +56,8 @@ internal static class DestroyCommand
     private static void CheckOwner(string data, string node)
     {
         if (!Directory.Exists(data) || Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"))) return;
-        var note = Path.Combine(data, "agents", "node");
-        if (!File.Exists(note) || File.ReadAllText(note).Trim() != node)
+        var ownerFile = Path.Combine(data, "agents", "node");
+        if (!File.Exists(ownerFile) || File.ReadAllText(ownerFile).Trim() != node)
             throw new CommandFailure(
                 ExitCode.Usage, $"{data} is not the data directory of {node}; correct --data, or remove it by hand");
     }
@@ -68,12 +70,12 @@ internal static class DestroyCommand
     }
 
     private static async Task StopAsync(
-        Installation here, string cluster, NodeConfiguration node, TimeSpan timeout, Terminal terminal)
+        Installation installation, string cluster, NodeConfiguration node, TimeSpan timeout, Terminal terminal)
     {
-        var socket = here.SocketOf(node.Name);
-        if (await here.StatusOfAsync(node.Name) is not { } status)
+        var socket = installation.SocketPathOf(node.Name);
+        if (await installation.TryGetStatusAsync(node.Name) is not { } status)
         {
-            var addresses = new HostNames(here.DataOf(cluster, node.Name)).AddressesOf(node.Address);
+            var addresses = new HostNames(installation.DataDirectoryOf(cluster, node.Name)).AddressesOf(node.Address);
             if (addresses.Any(address => IsBound(new IPEndPoint(address, node.Port))))
                 throw Refusal($"{node.Name} seems to run, and does not answer at {socket}; stop it, or give --socket");
             terminal.Error.WriteLine("warning: the node does not run; what it has left running is not stopped");
@@ -83,10 +85,10 @@ internal static class DestroyCommand
         if ((status.Details.Cluster, status.Details.Node) != (cluster, node.Name))
             throw Refusal($"{socket} is node {status.Details.Node} of cluster {status.Details.Cluster}");
         var inMaintenance = status.Nodes.Any(each => each.Name == node.Name && each.IsInMaintenance);
-        var left = status.Resources.FirstOrDefault(each =>
+        var unmanaged = status.Resources.FirstOrDefault(each =>
             each.RunsOn.Contains(node.Name) && (inMaintenance || !each.IsManaged));
-        if (left is not null)
-            throw Refusal($"{left.Id} is unmanaged or in maintenance and would run on; end that first");
+        if (unmanaged is not null)
+            throw Refusal($"{unmanaged.Id} is unmanaged or in maintenance and would run on; end that first");
         var leave = new ClusterCommand(OperatorAction.Leave) { Timeout = timeout, Force = true };
         await ChangeCommand.SendAsync(leave, socket, isDryRun: false, terminal, CancellationToken.None);
     }
@@ -110,39 +112,39 @@ internal static class DestroyCommand
     private static async Task DeleteDataAsync(string data)
     {
         var retryDelay = TimeSpan.FromMilliseconds(100);
-        for (var tries = 300; ; tries--)
+        for (var retriesLeft = 300; ; retriesLeft--)
         {
             try
             {
                 using var locked = new DataDirectory(data);
                 // The directory itself stays: it may be a mount point or a link. The folder "agents" is deleted last,
                 // because it names the owner, which a repeated command checks.
-                var entries = new DirectoryInfo(data).GetFileSystemInfos().OrderBy(one => one.Name == "agents");
+                var entries = new DirectoryInfo(data).GetFileSystemInfos().OrderBy(item => item.Name == "agents");
                 foreach (var entry in entries)
                     if (entry is DirectoryInfo folder) folder.Delete(recursive: true);
                     else entry.Delete();
                 DurableFile.SyncEntry(Path.Combine(data, "lock"));
                 return;
             }
-            catch (ConfigurationFault) when (tries > 0)
+            catch (ConfigurationFault) when (retriesLeft > 0)
             {
                 await Task.Delay(retryDelay);
             }
         }
     }
 
-    private static bool IsBound(IPEndPoint own)
+    private static bool IsBound(IPEndPoint endPoint)
     {
         try
         {
-            using var trial = new UdpClient(own);
+            using var probe = new UdpClient(endPoint);
             return false;
         }
-        catch (SocketException fault)
+        catch (SocketException exception)
         {
-            return fault.SocketErrorCode == SocketError.AddressAlreadyInUse;
+            return exception.SocketErrorCode == SocketError.AddressAlreadyInUse;
         }
     }
 
-    private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, $"nothing was changed: {why}");
+    private static CommandFailure Refusal(string reason) => new(ExitCode.Unsatisfied, $"nothing was changed: {reason}");
 }

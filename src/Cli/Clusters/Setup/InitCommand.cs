@@ -16,7 +16,7 @@ internal static class InitCommand
     public static Command Create(Terminal terminal)
     {
         var name = new Argument<string>("NAME") { Description = "The name of the cluster" };
-        var nodes = NodeWords.Argument();
+        var nodes = NodeArguments.Argument();
         var timeout = Installation.TimeoutOption("Seconds for which the other nodes can join");
         var noWait = new Option<bool>("--no-wait") { Description = "Invite no node; copy the files, or invite later" };
         var dryRun = new Option<bool>("--dry-run") { Description = "Print the cluster file, and write nothing" };
@@ -24,9 +24,11 @@ internal static class InitCommand
         {
             name, nodes, timeout, noWait, dryRun, Installation.NodeOption(),
         };
-        return Installation.Complete(command.With(Installation.StartOptions()), terminal, async (parsed, here) =>
+        return Installation.ConfigureCommand(
+            command.With(Installation.StartOptions()), terminal, async (parsed, installation) =>
         {
-            var text = FileOf(parsed.GetRequiredValue(name), NodeWords.Read(parsed.GetRequiredValue(nodes)));
+            var text =
+                BuildClusterFile(parsed.GetRequiredValue(name), NodeArguments.Parse(parsed.GetRequiredValue(nodes)));
             var file = ConfigurationApplier.Read(text, "the new configuration");
             if (parsed.GetValue(dryRun))
             {
@@ -35,22 +37,22 @@ internal static class InitCommand
             }
 
             var cluster = file.Cluster;
-            var self = here.SelfIn(file.Cluster);
-            var own = cluster.Nodes[self.Index];
+            var self = installation.FindLocalNode(file.Cluster);
+            var localNode = cluster.Nodes[self.Index];
             var key = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
-            await here.CheckVacantAsync(cluster.Name, own.Name, own.Address);
-            var endPoint = await here.EndPointOfAsync(cluster, self);
-            here.Write(text, here.KeysOf(file).Zip([key]));
-            await here.StartAsync(own.Name);
-            string[] others = [.. cluster.Names.Except([own.Name])];
+            await installation.CheckCanBecomeNodeAsync(cluster.Name, localNode.Name, localNode.Address);
+            var endPoint = await installation.ResolveEndPointAsync(cluster, self);
+            installation.Write(text, installation.KeyPathsOf(file).Zip([key]));
+            await installation.StartAsync(localNode.Name);
+            string[] others = [.. cluster.Names.Except([localNode.Name])];
             if (others.Length == 0 || parsed.GetValue(noWait)) return;
             await new Invitation(cluster, [text, key], terminal)
-                .ServeAsync(endPoint, others, here.StartFlags, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+                .ServeAsync(endPoint, others, installation.StartFlags, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
             terminal.Output.WriteLine("Nothing fails over without fencing. Next: ocf fence device add --help");
         });
     }
 
-    private static byte[] FileOf(string name, NodeConfiguration[] nodes)
+    private static byte[] BuildClusterFile(string name, NodeConfiguration[] nodes)
     {
         var networks = nodes[0].Addresses.Select((_, index) => $"link{index}").ToList();
         var file = new MappingBuilder().Add("name", name).Add("key-file", "cluster.key")

@@ -15,22 +15,23 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class Installation(ParseResult parsed, Terminal terminal)
 {
-    private const string DefaultConfig = Client.NodeSocket.InstalledClusterFile;
+    private const string DefaultConfigPath = Client.NodeSocket.InstalledClusterFile;
 
-    public string Config => Given("--config") ?? DefaultConfig;
+    public string ConfigPath => OptionValue("--config") ?? DefaultConfigPath;
 
-    public RevisionFile Revision => new(Config);
+    public RevisionFile Revision => new(ConfigPath);
 
     /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
-    public bool IsService => Config == DefaultConfig && (Given("--data") ?? Given("--socket")) is null
+    public bool IsService =>
+        ConfigPath == DefaultConfigPath && (OptionValue("--data") ?? OptionValue("--socket")) is null
         && Directory.Exists("/run/systemd/system");
 
     /// <summary>The <see cref="StartOptions"/> that were given, as text to append to a command line.</summary>
-    public string StartFlags => (Starts ? " --start" : "") + (Enables ? " --enable" : "");
+    public string StartFlags => (ShouldStart ? " --start" : "") + (ShouldEnable ? " --enable" : "");
 
-    private bool Starts => parsed.GetValue<bool>("--start");
+    private bool ShouldStart => parsed.GetValue<bool>("--start");
 
-    private bool Enables => parsed.GetValue<bool>("--enable");
+    private bool ShouldEnable => parsed.GetValue<bool>("--enable");
 
     public static Option[] StartOptions() =>
     [
@@ -45,12 +46,13 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     };
 
     public static Option<int> TimeoutOption(string description) =>
-        NumberOption.Create("--timeout", "SECONDS", description, defaultValue: 900, most: 3600);
+        NumberOption.Create("--timeout", "SECONDS", description, defaultValue: 900, max: 3600);
 
     /// <summary>
     /// Adds the path options to a command, and an action that turns file and socket errors into command failures.
     /// </summary>
-    public static Command Complete(Command command, Terminal terminal, Func<ParseResult, Installation, Task> run)
+    public static Command ConfigureCommand(
+        Command command, Terminal terminal, Func<ParseResult, Installation, Task> run)
     {
         command.SetAction(async parsed =>
         {
@@ -58,47 +60,50 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
             {
                 await run(parsed, new Installation(parsed, terminal));
             }
-            catch (Exception fault) when (FailureOf(fault) is { } failure)
+            catch (Exception fault) when (ToCommandFailure(fault) is { } failure)
             {
                 throw failure;
             }
         });
         return command.With(
-            new Option<string?>("--config") { Description = $"The cluster file (default: {DefaultConfig})" },
+            new Option<string?>("--config") { Description = $"The cluster file (default: {DefaultConfigPath})" },
             new Option<string?>("--data") { Description = "Data (default: /var/lib/ocf/CLUSTER/NODE)" },
             LocalNode.SocketOption());
     }
 
-    public NodeId SelfIn(ClusterConfiguration cluster) =>
-        Identity.Of(cluster, Given("--node"), Config, Given("--data"));
+    public NodeId FindLocalNode(ClusterConfiguration cluster) =>
+        Identity.Resolve(cluster, OptionValue("--node"), ConfigPath, OptionValue("--data"));
 
-    public string DataOf(string cluster, string node) => Given("--data") ?? DataDirectory.DefaultOf(cluster, node);
+    public string DataDirectoryOf(string cluster, string node) =>
+        OptionValue("--data") ?? DataDirectory.DefaultPathOf(cluster, node);
 
-    public string SocketOf(string node) => Given("--socket") ?? Path.Combine(ClientFrames.SocketFolder, $"{node}.sock");
+    public string SocketPathOf(string node) =>
+        OptionValue("--socket") ?? Path.Combine(ClientFrames.SocketFolder, $"{node}.sock");
 
     /// <summary>Returns the full paths of the key files, which the cluster file names relative to itself.</summary>
-    public string[] KeysOf(ClusterFile file) =>
+    public string[] KeyPathsOf(ClusterFile file) =>
     [
         .. new[] { file.KeyFile, file.FormerKeyFile }.Except([""])
-            .Select(key => Path.GetFullPath(key, Path.GetDirectoryName(Path.GetFullPath(Config)) ?? "/")),
+            .Select(key => Path.GetFullPath(key, Path.GetDirectoryName(Path.GetFullPath(ConfigPath)) ?? "/")),
     ];
 
     /// <summary>Returns the local node's first endpoint, and warns of peers whose host names do not resolve.</summary>
-    public async Task<IPEndPoint> EndPointOfAsync(ClusterConfiguration cluster, NodeId self)
+    public async Task<IPEndPoint> ResolveEndPointAsync(ClusterConfiguration cluster, NodeId self)
     {
-        var hosts = new HostNames(DataOf(cluster.Name, cluster.NameOf(self)));
+        var hosts = new HostNames(DataDirectoryOf(cluster.Name, cluster.NameOf(self)));
         await hosts.PrepareAsync(cluster, self);
-        foreach (var name in hosts.UnknownOf(cluster).Intersect(HostNames.NamesOf(cluster, cluster.AllNodes - self)))
-            terminal.Error.WriteLine($"warning: {HostNames.NotResolved(name)}");
+        foreach (var name in hosts.UnresolvedNames(cluster)
+            .Intersect(HostNames.NamesOf(cluster, cluster.AllNodes - self)))
+            terminal.Error.WriteLine($"warning: {HostNames.DescribeUnresolved(name)}");
         return hosts.EndPointsOf(cluster, self).Of(self)[0];
     }
 
     /// <summary>Returns the status from the local node, or null if it does not answer.</summary>
-    public async Task<Client.ClusterStatus?> StatusOfAsync(string node)
+    public async Task<Client.ClusterStatus?> TryGetStatusAsync(string node)
     {
         try
         {
-            return await LocalNode.StatusAsync(SocketOf(node), CancellationToken.None);
+            return await LocalNode.StatusAsync(SocketPathOf(node), CancellationToken.None);
         }
         catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
         {
@@ -106,24 +111,25 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         }
     }
 
-    public byte[] Read() => File.Exists(Config)
-        ? File.ReadAllBytes(Config)
-        : throw new CommandFailure(ExitCode.NoSuchObject, $"this machine is in no cluster: there is no {Config}");
+    public byte[] ReadClusterFile() => File.Exists(ConfigPath)
+        ? File.ReadAllBytes(ConfigPath)
+        : throw new CommandFailure(ExitCode.NoSuchObject, $"this machine is in no cluster: there is no {ConfigPath}");
 
     public void CheckInNoCluster()
     {
-        if (Path.Exists(Config))
+        if (Path.Exists(ConfigPath))
             throw new CommandFailure(
-                ExitCode.Exists, $"{Config} exists, so this machine is in a cluster; 'ocf cluster destroy' removes it");
+                ExitCode.Exists,
+                $"{ConfigPath} exists, so this machine is in a cluster; 'ocf cluster destroy' removes it");
     }
 
     /// <summary>
     /// Throws if anything would keep this machine from becoming the given node. Called before anything is written.
     /// </summary>
-    public async Task CheckVacantAsync(string cluster, string node, string address)
+    public async Task CheckCanBecomeNodeAsync(string cluster, string node, string address)
     {
         CheckInNoCluster();
-        var data = DataOf(cluster, node);
+        var data = DataDirectoryOf(cluster, node);
         if (Directory.Exists(data) && Directory.GetFileSystemEntries(data) is not [])
             throw new CommandFailure(ExitCode.Exists, $"{data} is not empty; move it away, or give --data");
         if (StartFlags != "" && !IsService)
@@ -131,32 +137,32 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
                 ExitCode.Usage, "--start and --enable need systemd and the default paths; omit them");
         var hosts = new HostNames(dataDirectory: null);
         if (hosts.AddressesOf(address) is [] && !await hosts.LookUpAsync([address]))
-            throw new ConfigurationFault(HostNames.NotResolved(address));
+            throw new ConfigurationFault(HostNames.DescribeUnresolved(address));
         if (!hosts.AddressesOf(address).Any(NodeSocket.IsLocal))
             throw new ConfigurationFault($"this machine is not {node}: it does not have the address {address}");
         // Check for write permission now, so that the join token is not spent in vain.
-        Create(Config, content: []);
-        File.Delete(Config);
+        CreateFile(ConfigPath, content: []);
+        File.Delete(ConfigPath);
     }
 
     /// <summary>
     /// Writes the keys and the cluster file. The cluster file is written last, so that its presence means that the
     /// setup is complete.
     /// </summary>
-    /// <param name="cluster">The id of the cluster to join, or zero if it has none yet.</param>
-    public void Write(byte[] file, IEnumerable<(string Path, byte[] Content)> keys, ulong cluster = 0)
+    /// <param name="clusterId">The id of the cluster to join, or zero if it has none yet.</param>
+    public void Write(byte[] file, IEnumerable<(string Path, byte[] Content)> keys, ulong clusterId = 0)
     {
         foreach (var (path, content) in keys)
         {
-            if (!File.Exists(path)) Create(path, content);
+            if (!File.Exists(path)) CreateFile(path, content);
             else if (!File.ReadAllBytes(path).SequenceEqual(content))
                 throw new CommandFailure(ExitCode.Exists, $"{path} holds another key; move it away, and begin again");
         }
 
-        DurableFile.Delete(Config + ".revision");
-        if (cluster != 0) Revision.Write(new(cluster));
-        Create(Config, file);
-        terminal.Output.WriteLine($"wrote {Config} and its key");
+        DurableFile.Delete(ConfigPath + ".revision");
+        if (clusterId != 0) Revision.Write(new(clusterId));
+        CreateFile(ConfigPath, file);
+        terminal.Output.WriteLine($"wrote {ConfigPath} and its key");
     }
 
     /// <summary>
@@ -165,33 +171,33 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     /// </summary>
     public async Task StartAsync(string node)
     {
-        if (Enables) await ControlServiceAsync("enable");
-        if (Starts) await ControlServiceAsync("start");
+        if (ShouldEnable) await ControlServiceAsync("enable");
+        if (ShouldStart) await ControlServiceAsync("start");
         var paths = from name in new[] { "--data", "--socket" }
-                    where Given(name) is not null
-                    select $" {name} {Given(name)}";
-        if (Starts) terminal.Output.WriteLine($"{node}: started");
+                    where OptionValue(name) is not null
+                    select $" {name} {OptionValue(name)}";
+        if (ShouldStart) terminal.Output.WriteLine($"{node}: started");
         else if (IsService) terminal.Output.WriteLine($"Start {node} with: systemctl enable --now ocf");
         else
             terminal.Output.WriteLine(
-                $"Start {node} with: ocf node run --config {Config} --node {node}{string.Concat(paths)}");
+                $"Start {node} with: ocf node run --config {ConfigPath} --node {node}{string.Concat(paths)}");
     }
 
     public static async Task ControlServiceAsync(params string[] verb)
     {
-        var systemctl = ChildProcess.Attached(Launch.Of(["systemctl", .. verb, "ocf.service"]));
+        var systemctl = ChildProcess.StartAttached(Launch.ForCommand(["systemctl", .. verb, "ocf.service"]));
         if (await systemctl.WaitAsync(CancellationToken.None) != 0)
             throw new CommandFailure(
                 ExitCode.Unavailable, $"'systemctl {verb[0]} ocf' has failed; see 'journalctl -u ocf'");
     }
 
-    private static void Create(string path, byte[] content)
+    private static void CreateFile(string path, byte[] content)
     {
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/");
         DurableFile.Create(path, content);
     }
 
-    private static CommandFailure? FailureOf(Exception fault) => fault switch
+    private static CommandFailure? ToCommandFailure(Exception fault) => fault switch
     {
         ConfigurationFault => new(ExitCode.BadConfiguration, fault.Message),
         UnauthorizedAccessException => new(ExitCode.CannotCreate, $"{fault.Message} Run this command as root."),
@@ -200,5 +206,5 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         _ => null,
     };
 
-    private string? Given(string option) => parsed.GetValue<string?>(option);
+    private string? OptionValue(string option) => parsed.GetValue<string?>(option);
 }

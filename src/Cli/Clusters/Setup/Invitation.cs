@@ -18,7 +18,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
 {
     private const int MaxConnections = 128;
 
-    private readonly ConcurrentDictionary<string, JoinToken> _unspent = new();
+    private readonly ConcurrentDictionary<string, JoinToken> _unspentTokens = new();
 
     /// <summary>The result for each node that has spent its token: its failure, or null if it has joined.</summary>
     private readonly ConcurrentDictionary<string, CommandFailure?> _outcomes = new();
@@ -33,19 +33,19 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     /// Prints a join command for each node, and serves until all have finished or the timeout expires.
     /// </summary>
     /// <param name="flags">Options to append to the printed commands.</param>
-    public async Task ServeAsync(IPEndPoint own, string[] nodes, string flags, TimeSpan timeout)
+    public async Task ServeAsync(IPEndPoint localEndPoint, string[] nodes, string flags, TimeSpan timeout)
     {
         using var certificate = CreateCertificate();
-        using var listener = new TcpListener(own);
+        using var listener = new TcpListener(localEndPoint);
         listener.Start();
         terminal.Output.WriteLine($"Run within {timeout.TotalSeconds} s; a token is secret, and works once:");
         foreach (var node in nodes)
         {
-            _unspent[node] = JoinToken.For(certificate);
-            terminal.Output.WriteLine($"on {node}:\n  ocf cluster join {own} {_unspent[node]}{flags}");
+            _unspentTokens[node] = JoinToken.Generate(certificate);
+            terminal.Output.WriteLine($"on {node}:\n  ocf cluster join {localEndPoint} {_unspentTokens[node]}{flags}");
         }
 
-        using var end = new CancellationTokenSource(timeout);
+        using var stopServing = new CancellationTokenSource(timeout);
         var connections = new List<Task>();
         try
         {
@@ -59,7 +59,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
                 }
                 else
                 {
-                    var accepted = await listener.AcceptSocketAsync(end.Token);
+                    var accepted = await listener.AcceptSocketAsync(stopServing.Token);
                     connections.Add(ServeOneAsync(accepted));
                 }
 
@@ -79,8 +79,8 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
 
         async Task ServeOneAsync(Socket socket)
         {
-            await TalkAsync(socket, certificate, end.Token);
-            if (_outcomes.Count == nodes.Length) await end.CancelAsync();
+            await HandleConnectionAsync(socket, certificate, stopServing.Token);
+            if (_outcomes.Count == nodes.Length) await stopServing.CancelAsync();
         }
     }
 
@@ -91,7 +91,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
             .CreateSelfSigned(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(1));
     }
 
-    private async Task TalkAsync(Socket socket, X509Certificate2 certificate, CancellationToken stop)
+    private async Task HandleConnectionAsync(Socket socket, X509Certificate2 certificate, CancellationToken stop)
     {
         var peer = socket.RemoteEndPoint;
         var node = default(string);
@@ -127,12 +127,13 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     /// <returns>The node whose token is now spent, or null if the secret matches no unspent token.</returns>
     private async Task<string?> OfferAsync(JoinChannel channel, byte[] secret)
     {
-        var node = _unspent.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
-        if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Key) is not { } invited) return null;
+        var entry =
+            _unspentTokens.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
+        if (cluster.Nodes.FirstOrDefault(each => each.Name == entry.Key) is not { } invited) return null;
         var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null, ClusterId);
         await channel.SendAsync(offer.ToFrame());
         await channel.ReceiveAsync(); // The peer accepts the offer.
-        return _unspent.TryRemove(node) ? node.Key : null;
+        return _unspentTokens.TryRemove(entry) ? entry.Key : null;
     }
 
     /// <summary>Adds the node to the cluster if it is new, and sends it a confirmation or the failure.</summary>

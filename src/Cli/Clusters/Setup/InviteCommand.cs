@@ -18,10 +18,10 @@ internal static class InviteCommand
 
     public static Command Create(string name, Terminal terminal)
     {
-        var words = NodeWords.Argument();
+        var nodeArgument = NodeArguments.Argument();
         var timeout = Installation.TimeoutOption("Seconds for which the nodes can join");
-        var number = NumberOption.Optional(
-            "--number", "N", "Of a new node (default: the cluster picks a free one)", least: 0, NodeSet.Capacity - 1);
+        var number = NumberOption.CreateOptional(
+            "--number", "N", "Of a new node (default: the cluster picks a free one)", min: 0, NodeSet.Capacity - 1);
         var zone = new Option<string>("--zone")
         {
             Description = "Of a new node, in a cluster with zones", HelpName = "ZONE",
@@ -29,28 +29,28 @@ internal static class InviteCommand
         var force = new Option<bool>("--force") { Description = "Add a node although no device can fence it yet" };
         var command = new Command(name, "Add a node to the running cluster, or let configured nodes join")
         {
-            words, timeout, number, zone, force, new MayExistOption(), Installation.NodeOption(),
+            nodeArgument, timeout, number, zone, force, new MayExistOption(), Installation.NodeOption(),
         };
-        return Installation.Complete(command, terminal, async (parsed, here) =>
+        return Installation.ConfigureCommand(command, terminal, async (parsed, installation) =>
         {
-            var nodes = NodeWords.Read(parsed.GetRequiredValue(words));
-            var text = here.Read();
-            var now = ConfigurationApplier.Read(text, here.Config).Cluster;
-            var self = here.SelfIn(now);
+            var nodes = NodeArguments.Parse(parsed.GetRequiredValue(nodeArgument));
+            var fileBytes = installation.ReadClusterFile();
+            var current = ConfigurationApplier.Read(fileBytes, installation.ConfigPath).Cluster;
+            var self = installation.FindLocalNode(current);
 
             // For a new node, prepare the file that includes it, and the request that adds it once it has joined.
             var admit = default(Func<Task>);
-            if (NewAmong(nodes, parsed.GetValue(zone) ?? "", now) is { } added)
+            if (FindNewNode(nodes, parsed.GetValue(zone) ?? "", current) is { } added)
             {
-                var socket = here.SocketOf(now.NameOf(self));
+                var socket = installation.SocketPathOf(current.NameOf(self));
                 var isForced = parsed.GetValue(force);
                 await RunAsync(socket, async cluster =>
                 {
-                    var nodeNumber = parsed.GetValue(number) ?? await NextNumberAsync(cluster, now);
+                    var nodeNumber = parsed.GetValue(number) ?? await NextNumberAsync(cluster, current);
                     var edit = new AddNode(added, nodeNumber);
-                    text = EditCommand.Change(edit, (await cluster.ReadAsync()).File);
+                    fileBytes = EditCommand.ApplyEdit(edit, (await cluster.ReadAsync()).File);
                     var applier = new ConfigurationApplier(cluster, terminal, new());
-                    var key = ReadChecked(text, added.Name, now, applier).KeyFile;
+                    var key = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
                     var goal = new ProcedureGoal(
                         ProcedureKind.AddNode, NodeContact.Of(new NodeId((byte)edit.Number), added), added.Zone, key);
 
@@ -64,23 +64,24 @@ internal static class InviteCommand
                 });
             }
 
-            nodes = ToInvite(nodes, await here.StatusOfAsync(now.NameOf(self)), parsed, terminal);
+            nodes = SelectNodesToInvite(
+                nodes, await installation.TryGetStatusAsync(current.NameOf(self)), parsed, terminal);
             if (nodes is [])
             {
                 terminal.Output.WriteLine("no difference");
                 return;
             }
 
-            var file = ConfigurationApplier.Read(text, here.Config);
-            byte[][] files = [text, .. here.KeysOf(file).Select(File.ReadAllBytes)];
+            var file = ConfigurationApplier.Read(fileBytes, installation.ConfigPath);
+            byte[][] files = [fileBytes, .. installation.KeyPathsOf(file).Select(File.ReadAllBytes)];
             var invitation = new Invitation(file.Cluster, files, terminal)
             {
-                Admit = admit, ClusterId = here.Revision.Evidence.Cluster,
+                Admit = admit, ClusterId = installation.Revision.Evidence.Cluster,
             };
             await invitation.ServeAsync(
-                await here.EndPointOfAsync(file.Cluster, self),
+                await installation.ResolveEndPointAsync(file.Cluster, self),
                 [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
-                here.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+                installation.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
         });
     }
 
@@ -88,11 +89,11 @@ internal static class InviteCommand
     /// Parses the cluster file that includes the new node, and reports the errors that it introduces. The node is added
     /// by a procedure and not through the applier, so the applier's check has to be called explicitly.
     /// </summary>
-    private static ClusterFile ReadChecked(
-        byte[] text, string node, ClusterConfiguration now, ConfigurationApplier applier)
+    private static ClusterFile ParseAndCheck(
+        byte[] fileBytes, string node, ClusterConfiguration current, ConfigurationApplier applier)
     {
-        var next = ConfigurationApplier.Read(text, $"the configuration with {node}");
-        applier.ReportNewErrors(now, next.Cluster);
+        var next = ConfigurationApplier.Read(fileBytes, $"the configuration with {node}");
+        applier.ReportNewErrors(current, next.Cluster);
         return next;
     }
 
@@ -100,7 +101,7 @@ internal static class InviteCommand
     /// With <c>--may-exist</c>, returns the nodes that are not members yet. Otherwise returns all nodes, and warns of
     /// each member.
     /// </summary>
-    private static NodeConfiguration[] ToInvite(
+    private static NodeConfiguration[] SelectNodesToInvite(
         NodeConfiguration[] nodes, ClusterStatus? status, ParseResult parsed, Terminal terminal)
     {
         var members = Array.FindAll(nodes, node => status?.HasMember(node.Name) == true);
@@ -114,7 +115,7 @@ internal static class InviteCommand
     /// Returns the node that is not configured yet, or null if all are. Throws if a new node is not named alone, or if
     /// the zone or address given for a configured node contradicts the configuration.
     /// </summary>
-    private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, string zone, ClusterConfiguration cluster)
+    private static NodeConfiguration? FindNewNode(NodeConfiguration[] nodes, string zone, ClusterConfiguration cluster)
     {
         foreach (var node in nodes)
         {
@@ -143,24 +144,24 @@ internal static class InviteCommand
     /// Returns the number for a new node. The configuration history supplies a lower bound, because it shows nodes
     /// whose removal left no tombstone.
     /// </summary>
-    private static async Task<int> NextNumberAsync(RunningCluster cluster, ClusterConfiguration now)
+    private static async Task<int> NextNumberAsync(RunningCluster cluster, ClusterConfiguration current)
     {
         if (!(await cluster.StatusAsync()).IsQuorate)
             throw new CommandFailure(ExitCode.Unsatisfied, "a cluster needs quorum to grow; see 'ocf status'");
-        var atLeast = (await cluster.ReadHistoryAsync()).Values
+        var lowerBound = (await cluster.ReadHistoryAsync()).Values
             .Select(change => ClusterFileReader.Read(change?.File, fileName: "").Value?.Cluster.Nodes.Count ?? 0)
-            .Append(now.Nodes.Count).Max();
+            .Append(current.Nodes.Count).Max();
         try
         {
             var response = await cluster.Client.Configuration.CallAsync<NodeNumberTold>(
-                new GetNodeNumber(atLeast), cluster.RemainingTime, cluster.Stop);
+                new GetNodeNumber(lowerBound), cluster.RemainingTime, cluster.Stop);
             if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
             return response.Number.Index;
         }
         catch (RequestRefusedException refused) when (!refused.IsForbidden)
         {
             // The node still runs an earlier release.
-            return atLeast;
+            return lowerBound;
         }
     }
 }

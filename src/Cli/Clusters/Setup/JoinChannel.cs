@@ -23,7 +23,7 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
     /// <returns>The secret that the peer presents.</returns>
     public async Task<byte[]> AcceptAsync(X509Certificate2 certificate)
     {
-        using var limit = ClientCommand.Limited(HandshakeTimeout, stop);
+        using var limit = ClientCommand.CreateTimeoutSource(HandshakeTimeout, stop);
         var options = new SslServerAuthenticationOptions
         {
             ServerCertificateContext = SslStreamCertificateContext.Create(certificate, null, offline: true),
@@ -39,13 +39,13 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
     /// Connects as the joining node: verifies the inviter's certificate against the token, then sends the secret.
     /// </summary>
     /// <exception cref="AuthenticationException">The peer is not the inviter. The secret was not sent.</exception>
-    public async Task PresentAsync(JoinToken token)
+    public async Task PresentTokenAsync(JoinToken token)
     {
-        using var limit = ClientCommand.Limited(HandshakeTimeout, stop);
+        using var limit = ClientCommand.CreateTimeoutSource(HandshakeTimeout, stop);
         var options = new SslClientAuthenticationOptions
         {
             EnabledSslProtocols = SslProtocols.Tls13,
-            RemoteCertificateValidationCallback = (_, certificate, _, _) => token.Pins(certificate),
+            RemoteCertificateValidationCallback = (_, certificate, _, _) => token.MatchesCertificate(certificate),
             CertificateChainPolicy = new X509ChainPolicy
             {
                 TrustMode = X509ChainTrustMode.CustomRootTrust,
@@ -63,7 +63,8 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
     /// Sends a refusal, marked by a negative length. The peer's next <see cref="ReceiveAsync"/> throws with this
     /// reason.
     /// </summary>
-    public Task RefuseAsync(string why) => WriteAsync(-Encoding.UTF8.GetByteCount(why), Encoding.UTF8.GetBytes(why));
+    public Task RefuseAsync(string reason) =>
+        WriteAsync(-Encoding.UTF8.GetByteCount(reason), Encoding.UTF8.GetBytes(reason));
 
     /// <summary>Returns the content of the next frame.</summary>
     /// <exception cref="CommandFailure">The frame is a refusal.</exception>

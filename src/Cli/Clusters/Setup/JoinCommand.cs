@@ -11,33 +11,35 @@ internal static class JoinCommand
     public static Command Create(Terminal terminal)
     {
         var address = new Argument<string>("ADDRESS") { Description = "HOST[:PORT] where 'init' or 'invite' waits" };
-        var secret = new Argument<string>("TOKEN") { Description = "As printed there; - reads the standard input" };
+        var tokenArgument =
+            new Argument<string>("TOKEN") { Description = "As printed there; - reads the standard input" };
         var timeout = Installation.TimeoutOption("Seconds that joining may take");
         var command = new Command("join", "Make this machine a node: fetch the cluster file and the key over TLS")
         {
-            address, secret, timeout,
+            address, tokenArgument, timeout,
         };
-        return Installation.Complete(command.With(Installation.StartOptions()), terminal, async (parsed, here) =>
+        return Installation.ConfigureCommand(
+            command.With(Installation.StartOptions()), terminal, async (parsed, installation) =>
         {
             var inviter = parsed.GetRequiredValue(address);
-            var text = parsed.GetRequiredValue(secret);
+            var text = parsed.GetRequiredValue(tokenArgument);
             var token = JoinToken.Parse(text == "-" ? terminal.Input.ReadLine()?.Trim() ?? "" : text);
-            var (host, port) = NodeWords.Split(inviter);
+            var (host, port) = NodeArguments.SplitHostAndPort(inviter);
             if (!Scenarios.AddressText.IsHost(host))
                 throw new CommandFailure(ExitCode.Usage, $"'{host}' is neither an IP address nor a host name");
             // Check this first, or a repeated command would fail with a misleading error about its spent token or the
             // ended invitation.
-            here.CheckInNoCluster();
+            installation.CheckInNoCluster();
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
             try
             {
                 using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
                 await socket.ConnectAsync(host, port ?? NodeConfiguration.DefaultPort, limit.Token);
                 using var channel = new JoinChannel(socket, limit.Token);
-                await channel.PresentAsync(token);
-                await JoinAsync(channel, here, terminal, limit.Token);
+                await channel.PresentTokenAsync(token);
+                await JoinAsync(channel, installation, terminal, limit.Token);
             }
-            catch (Exception fault) when (FailureOf(fault, inviter) is { } failure)
+            catch (Exception fault) when (ToCommandFailure(fault, inviter) is { } failure)
             {
                 throw failure;
             }
@@ -45,20 +47,20 @@ internal static class JoinCommand
     }
 
     private static async Task JoinAsync(
-        JoinChannel channel, Installation here, Terminal terminal, CancellationToken stop)
+        JoinChannel channel, Installation installation, Terminal terminal, CancellationToken stop)
     {
         var offer = JoinOffer.Parse(await channel.ReceiveAsync());
-        await here.CheckVacantAsync(offer.Cluster, offer.Node, offer.Address);
+        await installation.CheckCanBecomeNodeAsync(offer.Cluster, offer.Node, offer.Address);
         await channel.SendAsync([]); // Accept the offer, which spends the token.
         var text = await channel.ReceiveAsync();
         var keys = new List<(string, byte[])>();
-        foreach (var path in here.KeysOf(ConfigurationApplier.Read(text, "the received configuration")))
+        foreach (var path in installation.KeyPathsOf(ConfigurationApplier.Read(text, "the received configuration")))
             keys.Add((path, await channel.ReceiveAsync()));
-        here.Write(text, keys, offer.Id);
-        await here.StartAsync(offer.Node);
+        installation.Write(text, keys, offer.Id);
+        await installation.StartAsync(offer.Node);
         // The cluster adds only a node that answers, and waits just seconds for that.
         if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");
-        while (offer.IsNew && await here.StatusOfAsync(offer.Node) is null)
+        while (offer.IsNew && await installation.TryGetStatusAsync(offer.Node) is null)
             await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
         try
         {
@@ -77,7 +79,7 @@ internal static class JoinCommand
         terminal.Output.WriteLine($"this machine is node {offer.Node} of cluster {offer.Cluster}");
     }
 
-    private static CommandFailure? FailureOf(Exception fault, string inviter) => fault switch
+    private static CommandFailure? ToCommandFailure(Exception fault, string inviter) => fault switch
     {
         SocketException => new(
             ExitCode.NotConnected,

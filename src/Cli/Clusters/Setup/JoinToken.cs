@@ -13,7 +13,7 @@ internal sealed record JoinToken(byte[] Fingerprint, byte[] Secret)
 
     private const string Prefix = "ocf1.";
 
-    public static JoinToken For(X509Certificate certificate) =>
+    public static JoinToken Generate(X509Certificate certificate) =>
         new(certificate.GetCertHash(HashAlgorithmName.SHA256), RandomNumberGenerator.GetBytes(SecretBytes));
 
     public static JoinToken Parse(string text)
@@ -27,7 +27,7 @@ internal sealed record JoinToken(byte[] Fingerprint, byte[] Secret)
         return new JoinToken(bytes[..^SecretBytes], bytes[^SecretBytes..]);
     }
 
-    public bool Pins(X509Certificate? certificate) =>
+    public bool MatchesCertificate(X509Certificate? certificate) =>
         certificate is not null && certificate.GetCertHash(HashAlgorithmName.SHA256).SequenceEqual(Fingerprint);
 
     public override string ToString() => Prefix + Base64Url.EncodeToString([.. Fingerprint, .. Secret]);

@@ -7,43 +7,45 @@ namespace Ocf.Monitor;
 internal sealed record Sighting(Service Service, DateTimeOffset Since, DateTimeOffset At);
 
 /// <summary>Infers from a snapshot whether, when and why a service went down, for <see cref="FailoverLog"/>.</summary>
-/// <param name="wasBlind">
+/// <param name="hadObservationGap">
 /// Whether the node failed to answer, or had an outdated view, since the services were last seen.
 /// </param>
-internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
+internal sealed class DowntimeEvidence(Snapshot snapshot, bool hadObservationGap)
 {
     /// <summary>The resolution of the timestamps of actions and failures.</summary>
-    private static readonly TimeSpan Precision = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TimestampPrecision = TimeSpan.FromSeconds(1);
 
     private readonly ILookup<string, ActionSummary> _actions = snapshot.Actions.ToLookup(each => each.Resource);
 
     /// <summary>
     /// Returns the downtime that began since the service was last seen running, even if it is already over, or null.
     /// </summary>
-    public Downtime? Find(Sighting last, Service service)
+    public Downtime? FindDowntime(Sighting last, Service service)
     {
         var source = last.Service.Nodes[0];
         var now = snapshot.TakenAt;
         // A group that gains a member is incomplete for a while, but has lost nothing.
         if (service.IsMigrating || service.Members.Length > last.Service.Members.Length) return null;
-        var orders = ActionsFor(service, source, last.At - Precision);
-        var stop = Array.Find(orders, IsStop);
+        var actions = GetActionsSince(service, source, last.At - TimestampPrecision);
+        var stop = Array.Find(actions, IsStop);
         if (service.Nodes.Intersect(last.Service.Nodes).Any())
         {
             // The service is still on a node where it ran before, so it was down only if it was restarted there.
             var isSingleInstance = service.Nodes.Length == 1 && last.Service.Nodes.Length == 1;
-            var isRestarted = isSingleInstance && stop is not null && TimeOf(stop) > last.Since && !IsStop(orders[^1]);
+            var isRestarted = isSingleInstance && stop is not null && TimeOf(stop) > last.Since && !IsStop(actions[^1]);
             if (!isRestarted) return null;
         }
-        else if (NodeHistory.LastHeard(snapshot, source) is { } heard)
+        else if (NodeHistory.GetLastHeartbeat(snapshot, source) is { } lastHeartbeat)
         {
             // The source node is lost, so the downtime began with its last heartbeat.
-            var loss = snapshot.Status.Details.IsQuorate ? $"{source} was lost"
+            var lossText = snapshot.Status.Details.IsQuorate ? $"{source} was lost"
                 : $"{snapshot.Status.Details.Node} lost quorum and contact with {source}";
-            return wasBlind ? Unobserved(last, loss) : new Downtime(service.Id, source, loss, heard, now);
+            return hadObservationGap ? CreateUnobservedDowntime(last, lossText) : new Downtime(
+                service.Id, source, lossText, lastHeartbeat, now);
         }
         else if (service.Nodes is not []
-            && ActionsFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
+            && GetActionsSince(service, source, last.Since - TimestampPrecision)
+                .Any(each => each.Action == "migrate_to"))
         {
             return null; // A live migration causes no downtime.
         }
@@ -51,30 +53,32 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         // If the service has not failed on the source node, this is the default value, whose FailedAt is 0.
         var failure = service.Instances.FirstOrDefault(
             each => each.Node == source && each.FailedAt >= last.At.ToUnixTimeSeconds());
-        var failed = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}" : "";
-        if (wasBlind) return Unobserved(last, failed);
+        var failureText = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}" : "";
+        if (hadObservationGap) return CreateUnobservedDowntime(last, failureText);
         var isFenced = NodeHistory.WasFenced(snapshot, source, last.At.UtcTicks);
-        DateTimeOffset? began = null;
-        if (failure.FailedAt > 0) began = DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt);
-        else if (stop is not null) began = TimeOf(stop);
-        else if (service.Nodes is []) began = now;
-        var cause = failed != "" ? failed : DescribeNodeCause(source, isFenced, hasStopAction: stop is not null);
+        DateTimeOffset? observedStart = null;
+        if (failure.FailedAt > 0) observedStart = DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt);
+        else if (stop is not null) observedStart = TimeOf(stop);
+        else if (service.Nodes is []) observedStart = now;
+        var cause =
+            failureText != "" ? failureText : DescribeNodeCause(source, isFenced, hasStopAction: stop is not null);
         // Clamp the start, because the times of failures and actions are rounded down and come from other nodes'
         // clocks.
-        var start = began > last.At ? began.Value : last.At;
-        return new Downtime(service.Id, source, cause, start < now ? start : now, now) { IsUpperBound = began is null };
+        var start = observedStart > last.At ? observedStart.Value : last.At;
+        return new Downtime(
+            service.Id, source, cause, start < now ? start : now, now) { IsUpperBound = observedStart is null };
     }
 
     /// <summary>Looks for the cause of a downtime that has none yet. Returns "" if it is still unknown.</summary>
-    public string ReasonFor(Downtime downtime, Service service)
+    public string FindCause(Downtime downtime, Service service)
     {
         var source = downtime.Source;
-        var latest = (downtime.DiscoveredAt ?? downtime.Until) + Precision;
+        var latest = (downtime.DiscoveredAt ?? downtime.Until) + TimestampPrecision;
         if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
             return $"{source} was fenced";
         // If the downtime began unobserved, a stop need not be its cause: it may only have cleaned up afterwards.
         if (downtime.DiscoveredAt is not null) return "";
-        var stop = ActionsFor(service, source, downtime.From - 2 * Precision)
+        var stop = GetActionsSince(service, source, downtime.From - 2 * TimestampPrecision)
             .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest);
         return stop?.Reason ?? "";
     }
@@ -88,7 +92,7 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
     }
 
     /// <summary>Creates a downtime that began at an unknown time since the last sighting.</summary>
-    private Downtime Unobserved(Sighting last, string cause)
+    private Downtime CreateUnobservedDowntime(Sighting last, string cause)
     {
         var now = snapshot.TakenAt;
         return new Downtime(last.Service.Id, last.Service.Nodes[0], cause, last.At < now ? last.At : now, now)
@@ -97,13 +101,13 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         };
     }
 
-    private ActionSummary[] ActionsFor(Service service, string node, DateTimeOffset since) =>
+    private ActionSummary[] GetActionsSince(Service service, string node, DateTimeOffset since) =>
     [
         .. service.Members.SelectMany(member => _actions[member.Id])
             .Where(each => each.Node == node && TimeOf(each) >= since).OrderBy(each => each.At),
     ];
 
-    private static bool IsStop(ActionSummary order) => order.Action is "stop" or "demote";
+    private static bool IsStop(ActionSummary action) => action.Action is "stop" or "demote";
 
-    private static DateTimeOffset TimeOf(ActionSummary order) => DateTimeOffset.FromUnixTimeMilliseconds(order.At);
+    private static DateTimeOffset TimeOf(ActionSummary action) => DateTimeOffset.FromUnixTimeMilliseconds(action.At);
 }

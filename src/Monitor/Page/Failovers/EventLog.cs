@@ -23,36 +23,36 @@ internal sealed class EventLog(EventRow[] rows)
     /// </summary>
     private const int MaxResourceRows = 25;
 
-    private static readonly TimeSpan BurstGap = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxGapWithinBurst = TimeSpan.FromMinutes(1);
 
     public IReadOnlyList<EventRow> Rows => rows;
 
     /// <summary>Returns a new log with <paramref name="entry"/> in its first row.</summary>
-    public EventLog After(FeedEntry entry)
+    public EventLog WithEntry(FeedEntry entry)
     {
-        var kept = rows.ToList();
+        var newRows = rows.ToList();
         // What came before the loss of a node must not be counted among its consequences.
-        var similar = rows.TakeWhile(each => IsLoss(entry) || !IsLoss(each.Entry))
-            .FirstOrDefault(each => AreOfOneBurst(each.Entry, entry));
-        var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, Folded: [], FoldedCount: 0);
-        if (similar is { IsRepeat: true })
+        var burstRow = rows.TakeWhile(each => IsNodeLoss(entry) || !IsNodeLoss(each.Entry))
+            .FirstOrDefault(each => IsSameBurst(each.Entry, entry));
+        var row = new EventRow(entry, entry.Sequence, IsRepeat: burstRow is not null, Folded: [], FoldedCount: 0);
+        if (burstRow is { IsRepeat: true })
         {
             // The burst has both its rows already. The new event becomes its last, and the previous last is folded.
-            kept.Remove(similar);
-            FeedEntry[] folded = [similar.Entry, .. similar.Folded.Take(MaxFolded - 1)];
-            row = similar with { Entry = entry, Folded = folded, FoldedCount = similar.FoldedCount + 1 };
+            newRows.Remove(burstRow);
+            FeedEntry[] folded = [burstRow.Entry, .. burstRow.Folded.Take(MaxFolded - 1)];
+            row = burstRow with { Entry = entry, Folded = folded, FoldedCount = burstRow.FoldedCount + 1 };
         }
 
-        kept.Insert(0, row);
-        if (kept.Count(IsAboutResource) > MaxResourceRows) kept.RemoveAt(kept.FindLastIndex(IsAboutResource));
-        return new([.. kept.Take(MaxRows)]);
+        newRows.Insert(0, row);
+        if (newRows.Count(IsAboutResource) > MaxResourceRows) newRows.RemoveAt(newRows.FindLastIndex(IsAboutResource));
+        return new([.. newRows.Take(MaxRows)]);
     }
 
-    private static bool AreOfOneBurst(FeedEntry earlier, FeedEntry later) =>
+    private static bool IsSameBurst(FeedEntry earlier, FeedEntry later) =>
         (earlier.Change.Kind, earlier.Change.State) == (later.Change.Kind, later.Change.State)
-        && (later.Time - earlier.Time).Duration() <= BurstGap;
+        && (later.Time - earlier.Time).Duration() <= MaxGapWithinBurst;
 
-    private static bool IsLoss(FeedEntry entry) => entry.Change.Kind == ChangeKind.NodeLeft;
+    private static bool IsNodeLoss(FeedEntry entry) => entry.Change.Kind == ChangeKind.NodeLeft;
 
     private static bool IsAboutResource(EventRow row) =>
         row.Entry.Change.Kind is ChangeKind.ActionOrdered or ChangeKind.OperationEnded;

@@ -18,67 +18,68 @@ internal sealed class FailoverLog
     /// <summary>
     /// How long a node that resumes after a freeze may take to learn from heartbeats that its view is outdated.
     /// </summary>
-    private static readonly TimeSpan Probation = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ViewConfirmationDelay = TimeSpan.FromSeconds(10);
 
     private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
 
     /// <summary>The last sighting of each running service, by service id.</summary>
-    private Dictionary<string, Sighting> _running = [];
+    private Dictionary<string, Sighting> _sightings = [];
 
     /// <summary>
     /// Whether the node has failed to answer, or may have had an outdated view, since its view was last confirmed.
     /// </summary>
-    private bool _wasBlind;
+    private bool _hadObservationGap;
 
     /// <summary>Whether the node has lacked quorum in or since the last snapshot that was evaluated.</summary>
     private bool _lackedQuorum;
 
     private DateTimeOffset? _answeringSince;
     private ulong _confirmedView;
-    private int _count;
+    private int _lastFailoverNumber;
 
     /// <summary>Newest first.</summary>
     public IReadOnlyList<Failover> Failovers { get; private set; } = [];
 
     public void Observe(Snapshot snapshot)
     {
-        var isBlind = !snapshot.IsAnswering || snapshot.MayBeOutdated();
-        _wasBlind |= isBlind;
-        _answeringSince = isBlind ? null : _answeringSince ?? snapshot.TakenAt;
+        var isUnreliable = !snapshot.IsAnswering || snapshot.MayBeOutdated();
+        _hadObservationGap |= isUnreliable;
+        _answeringSince = isUnreliable ? null : _answeringSince ?? snapshot.TakenAt;
         _lackedQuorum |= !snapshot.Status.Details.IsQuorate;
-        if (isBlind || !snapshot.Status.IsComplete) return;
+        if (isUnreliable || !snapshot.Status.IsComplete) return;
         // After a gap in observation, the view is trusted once it has changed, or once enough time has passed.
-        var isConfirmed = !_wasBlind || snapshot.Status.View != _confirmedView
-            || (snapshot.TakenAt - _answeringSince)?.Duration() >= Probation;
-        if (isConfirmed) _confirmedView = snapshot.Status.View;
-        var services = Service.AllOf(snapshot);
-        var evidence = new DowntimeEvidence(snapshot, _wasBlind);
+        var isViewConfirmed = !_hadObservationGap || snapshot.Status.View != _confirmedView
+            || (snapshot.TakenAt - _answeringSince)?.Duration() >= ViewConfirmationDelay;
+        if (isViewConfirmed) _confirmedView = snapshot.Status.View;
+        var services = Service.FindAll(snapshot);
+        var evidence = new DowntimeEvidence(snapshot, _hadObservationGap);
         var now = snapshot.TakenAt;
-        var running = new Dictionary<string, Sighting>();
+        var sightings = new Dictionary<string, Sighting>();
         foreach (var service in services.Values)
         {
-            var last = _running.GetValueOrDefault(service.Id);
+            var last = _sightings.GetValueOrDefault(service.Id);
             var isStateUnknown = service.Nodes is []
                 && service.Instances.Any(each => each.State == ResourceState.Unknown);
             if (isStateUnknown && last is not null)
             {
-                running[service.Id] = last; // Keep the last sighting until the probes show the state.
+                sightings[service.Id] = last; // Keep the last sighting until the probes show the state.
                 continue;
             }
 
-            var downtime = last is null ? null : evidence.Find(last, service);
-            if (downtime is not null) Add(downtime);
-            if (!isConfirmed && downtime is null && last is not null && service.Nodes.SequenceEqual(last.Service.Nodes))
-                running[service.Id] = last; // An unconfirmed view does not prove that the service still runs.
+            var downtime = last is null ? null : evidence.FindDowntime(last, service);
+            if (downtime is not null) AddDowntime(downtime);
+            if (!isViewConfirmed && downtime is null && last is not null
+                && service.Nodes.SequenceEqual(last.Service.Nodes))
+                sightings[service.Id] = last; // An unconfirmed view does not prove that the service still runs.
             else if (service.Nodes is not [])
-                running[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
+                sightings[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
             else if (service.IsMigrating && last is not null)
-                running[service.Id] = last with { At = now };
+                sightings[service.Id] = last with { At = now };
         }
 
         UpdateDowntimes(services, evidence, now);
-        _running = running;
-        _wasBlind = !isConfirmed;
+        _sightings = sightings;
+        _hadObservationGap = !isViewConfirmed;
         _lackedQuorum = !snapshot.Status.Details.IsQuorate;
         Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
     }
@@ -90,21 +91,21 @@ internal sealed class FailoverLog
             for (var i = 0; i < downtimes.Count; i++)
             {
                 var service = services.GetValueOrDefault(downtimes[i].Service);
-                if (downtimes[i].IsOpen) downtimes[i] = Continue(downtimes[i], service, now);
+                if (downtimes[i].IsOpen) downtimes[i] = UpdateOpenDowntime(downtimes[i], service, now);
                 // Reasons are published after the action, and a node that rejoins gets the history later still.
                 if (downtimes[i].Cause == "" && service is not null)
-                    downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
+                    downtimes[i] = downtimes[i] with { Cause = evidence.FindCause(downtimes[i], service) };
             }
     }
 
     /// <summary>
     /// Brings an open downtime up to date. <paramref name="service"/> is null if it was disabled or removed.
     /// </summary>
-    private Downtime Continue(Downtime downtime, Service? service, DateTimeOffset now)
+    private Downtime UpdateOpenDowntime(Downtime downtime, Service? service, DateTimeOffset now)
     {
-        var awaited = service is { NeedsPrimary: true } ? ResourceState.Promoting : ResourceState.Starting;
-        var starting = service?.Instances.FirstOrDefault(each => each.State == awaited).Node;
-        var target = service is null ? "" : service.Nodes.FirstOrDefault() ?? starting ?? downtime.Target;
+        var startingState = service is { NeedsPrimary: true } ? ResourceState.Promoting : ResourceState.Starting;
+        var startingNode = service?.Instances.FirstOrDefault(each => each.State == startingState).Node;
+        var target = service is null ? "" : service.Nodes.FirstOrDefault() ?? startingNode ?? downtime.Target;
         var isActiveOnTarget = service is not null
             && service.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped);
         var knownStartingAt = target == downtime.Target ? downtime.StartingAt : null;
@@ -112,7 +113,7 @@ internal sealed class FailoverLog
         {
             Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
             IsOpen = service is { Nodes: [] },
-            IsUpperBound = downtime.IsUpperBound || _wasBlind || _lackedQuorum,
+            IsUpperBound = downtime.IsUpperBound || _hadObservationGap || _lackedQuorum,
             Target = target,
             StartingAt = isActiveOnTarget ? knownStartingAt ?? now : null,
         };
@@ -122,7 +123,7 @@ internal sealed class FailoverLog
     /// Adds a downtime to the latest failover if it overlaps that one and is of another service. Otherwise it begins a
     /// new failover.
     /// </summary>
-    private void Add(Downtime downtime)
+    private void AddDowntime(Downtime downtime)
     {
         if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= GroupingWindow
             && latest.Exists(each => each.IsOpen || each.Until >= downtime.From)
@@ -132,7 +133,7 @@ internal sealed class FailoverLog
             return;
         }
 
-        _failovers.Insert(0, (++_count, [downtime]));
+        _failovers.Insert(0, (++_lastFailoverNumber, [downtime]));
         if (_failovers.Count > Capacity) _failovers.RemoveAt(Capacity);
     }
 }

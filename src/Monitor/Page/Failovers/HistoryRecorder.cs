@@ -17,7 +17,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
     /// <summary>
     /// How long fast sampling continues after activity, to bridge the pauses between the actions of one transition.
     /// </summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(3);
 
     /// <summary>
     /// How often to sample an idle cluster. A failure on another node that leads to no action does not appear in the
@@ -26,37 +26,38 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>Serializes <see cref="ReadAsync"/>.</summary>
-    private readonly SemaphoreSlim _reading = new(1);
+    private readonly SemaphoreSlim _readLock = new(1);
 
     /// <summary>Wakes <see cref="SampleAsync"/> when the feed reports a change.</summary>
-    private readonly SemaphoreSlim _changed = new(0);
+    private readonly SemaphoreSlim _changeSignal = new(0);
 
-    private readonly FailoverLog _log = new();
+    private readonly FailoverLog _failoverLog = new();
     private NodeHistory _nodes = new(bands: []);
-    private Snapshot _last = Snapshot.None;
-    private DateTimeOffset? _since;
+    private Snapshot _lastSnapshot = Snapshot.None;
+    private DateTimeOffset? _firstSeenAt;
     private volatile EventLog _events = new(rows: []);
 
     /// <summary>Reads and records a snapshot. Calls are serialized, so that snapshots are recorded in order.</summary>
     public async Task<(Snapshot Snapshot, RecentHistory History)> ReadAsync(CancellationToken cancellation)
     {
-        await _reading.WaitAsync(cancellation);
+        await _readLock.WaitAsync(cancellation);
         try
         {
             var snapshot = await observer.GetAsync(cancellation);
-            if (!ReferenceEquals(snapshot.Status, _last.Status) || snapshot.IsAnswering != _last.IsAnswering)
+            if (!ReferenceEquals(snapshot.Status, _lastSnapshot.Status)
+                || snapshot.IsAnswering != _lastSnapshot.IsAnswering)
             {
-                _log.Observe(snapshot);
-                _nodes = _nodes.After(snapshot);
-                _last = snapshot;
-                if (snapshot.IsAnswering) _since ??= snapshot.TakenAt;
+                _failoverLog.Observe(snapshot);
+                _nodes = _nodes.WithSnapshot(snapshot);
+                _lastSnapshot = snapshot;
+                if (snapshot.IsAnswering) _firstSeenAt ??= snapshot.TakenAt;
             }
 
-            return (snapshot, new RecentHistory(_since, _log.Failovers, _nodes, _events.Rows));
+            return (snapshot, new RecentHistory(_firstSeenAt, _failoverLog.Failovers, _nodes, _events.Rows));
         }
         finally
         {
-            _reading.Release();
+            _readLock.Release();
         }
     }
 
@@ -69,25 +70,25 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
                 or { Kind: ChangeKind.OperationEnded, State: "ok" };
             if (isRoutine) continue;
             if (entry.Change.Kind is not (ChangeKind.ResourceChanged or ChangeKind.ViewInstalled))
-                _events = _events.After(entry);
-            if (_changed.CurrentCount == 0) _changed.Release();
+                _events = _events.WithEntry(entry);
+            if (_changeSignal.CurrentCount == 0) _changeSignal.Release();
         }
     }
 
     /// <summary>Records snapshots until it is stopped: often while the cluster changes, and rarely otherwise.</summary>
     public async Task SampleAsync(CancellationToken stop)
     {
-        var busyAt = time.GetTimestamp();
+        var lastActivity = time.GetTimestamp();
         while (true)
         {
             var (snapshot, _) = await ReadAsync(stop);
-            if (IsChanging(snapshot)) busyAt = time.GetTimestamp();
+            if (IsChanging(snapshot)) lastActivity = time.GetTimestamp();
             await Task.Delay(BusyInterval, time, stop);
-            var timeout = time.GetElapsedTime(busyAt) < Settling ? TimeSpan.Zero : IdleInterval;
-            if (await _changed.WaitAsync(timeout, stop)) busyAt = time.GetTimestamp();
+            var timeout = time.GetElapsedTime(lastActivity) < SettlingTime ? TimeSpan.Zero : IdleInterval;
+            if (await _changeSignal.WaitAsync(timeout, stop)) lastActivity = time.GetTimestamp();
         }
     }
 
     private static bool IsChanging(Snapshot snapshot) =>
-        snapshot is { IsAnswering: true, Status.Details.IsQuorate: true, Status.IsAtRest: false };
+        snapshot is { IsAnswering: true, Status.Details.IsQuorate: true, Status.IsSettled: false };
 }

@@ -10,7 +10,7 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
     private const int MaxBands = 200;
 
     /// <summary>Returns when a lost node's last heartbeat arrived, or null if the node is not lost.</summary>
-    public static DateTimeOffset? LastHeard(Snapshot snapshot, string node)
+    public static DateTimeOffset? GetLastHeartbeat(Snapshot snapshot, string node)
     {
         if (snapshot.Status.HasMember(node)) return null;
         var deadPeer = snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead);
@@ -24,43 +24,44 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
             .Select(line => DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks)
             .Any(at => at > afterTicks && at <= untilTicks);
 
-    public Band[] Of(string node) => bands.GetValueOrDefault(node, []);
+    public Band[] GetBands(string node) => bands.GetValueOrDefault(node, []);
 
     /// <summary>Returns a new history that includes the conditions in <paramref name="snapshot"/>.</summary>
-    public NodeHistory After(Snapshot snapshot) =>
-        new(snapshot.Status.Nodes.ToDictionary(node => node.Name, node => After(snapshot, node)));
+    public NodeHistory WithSnapshot(Snapshot snapshot) =>
+        new(snapshot.Status.Nodes.ToDictionary(node => node.Name, node => WithSnapshot(snapshot, node)));
 
-    private Band[] After(Snapshot snapshot, NodeSummary node)
+    private Band[] WithSnapshot(Snapshot snapshot, NodeSummary node)
     {
-        var known = Of(node.Name);
+        var nodeBands = GetBands(node.Name);
         var now = snapshot.TakenAt.UtcTicks;
         if (!snapshot.IsAnswering || snapshot.Status.Details.View is null || snapshot.MayBeOutdated())
-            return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
+            return Append(nodeBands, now + snapshot.Age.Ticks, "unobserved", "not observed");
         // A member that is now lost has been silent since its last heartbeat.
-        if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)
-            known = Append(known, heard.UtcTicks, "silent", "silent");
-        var joined = known.LastOrDefault(band => band.Style == "member")?.From ?? 0;
-        var isFenced = !node.IsMember && WasFenced(snapshot, node.Name, joined);
+        if (nodeBands is [.., { Style: "member" }] && GetLastHeartbeat(snapshot, node.Name) is { } lastHeartbeat)
+            nodeBands = Append(nodeBands, lastHeartbeat.UtcTicks, "silent", "silent");
+        var memberSince = nodeBands.LastOrDefault(band => band.Style == "member")?.From ?? 0;
+        var isFenced = !node.IsMember && WasFenced(snapshot, node.Name, memberSince);
         var (style, text) = node switch
         {
             { IsMember: true } when !snapshot.Status.Details.IsQuorate => ("powerless", "no quorum"),
-            { IsMember: true } => ("member", Wording.Spelled(node.Condition)),
+            { IsMember: true } => ("member", Wording.ToWords(node.Condition)),
             { Condition: NodeCondition.Unclean } => ("unclean", "unclean"),
             { Condition: NodeCondition.Offline } when isFenced => ("fenced", "off (fenced)"),
-            _ => ("off", Wording.Spelled(node.Condition)),
+            _ => ("off", Wording.ToWords(node.Condition)),
         };
         // Relabel the offline band, because the fencing history is committed only after the node counts as off.
-        if (style == "fenced" && known is [.. var earlier, { Text: "offline" } off])
+        if (style == "fenced" && nodeBands is [.. var earlier, { Text: "offline" } off])
             return [.. earlier, off with { Style = style, Text = text }];
-        return Append(known, now, style, text);
+        return Append(nodeBands, now, style, text);
     }
 
     /// <summary>Ends the last band and starts an open-ended one, unless the condition is unchanged.</summary>
-    private static Band[] Append(Band[] known, long at, string style, string text)
+    private static Band[] Append(Band[] nodeBands, long at, string style, string text)
     {
-        if (known is not [.., var last]) return [new Band(at, long.MaxValue, style, text)];
-        if (last.Text == text) return known;
+        if (nodeBands is not [.., var last]) return [new Band(at, long.MaxValue, style, text)];
+        if (last.Text == text) return nodeBands;
         at = Math.Max(at, last.From);
-        return [.. known[..^1].TakeLast(MaxBands - 2), last with { Until = at }, new(at, long.MaxValue, style, text)];
+        return [.. nodeBands[..^1].TakeLast(MaxBands - 2), last with { Until = at },
+            new(at, long.MaxValue, style, text)];
     }
 }

@@ -10,7 +10,7 @@ internal sealed class Assessment
 {
     public Assessment(Snapshot snapshot)
     {
-        var verdict = snapshot.Judge();
+        var verdict = snapshot.EvaluateHealth();
         Snapshot = snapshot;
         Health = snapshot.IsAnswering ? verdict.Level : HealthLevel.Unknown;
         Resources = [.. verdict.Resources.OrderByDescending(each => each.Level)];
@@ -25,8 +25,9 @@ internal sealed class Assessment
         Findings =
         [
             .. from each in verdict.Findings
-               group each by (each.Level, each.Finding.Sentence, each.Reason, string.Concat(each.Remedies)) into same
-               select same.First() with { Where = Some(same.Select(each => each.Where)) },
+               group each by (each.Level, each.Finding.Sentence, each.Reason,
+                   string.Concat(each.Remedies)) into duplicates
+               select duplicates.First() with { Where = ListFirst(duplicates.Select(each => each.Where)) },
         ];
     }
 
@@ -50,9 +51,9 @@ internal sealed class Assessment
         device.IsUsable switch { true => HealthLevel.Ok, false => HealthLevel.Warning, null => HealthLevel.Unknown };
 
     public HealthLevel LevelOf(NodeSummary node) =>
-        ComplaintAbout(node) is null ? HealthVerdict.LevelOf(node) : HealthLevel.Warning;
+        DescribeDegradation(node) is null ? HealthVerdict.LevelOf(node) : HealthLevel.Warning;
 
     /// <summary>Returns what is wrong with a member's link, disk or processor, or null if nothing is.</summary>
-    public string? ComplaintAbout(NodeSummary node) =>
+    public string? DescribeDegradation(NodeSummary node) =>
         Snapshot.Peers.FirstOrDefault(peer => node.IsMember && peer.Node == node.Name && !peer.IsWell)?.Verdict;
 }

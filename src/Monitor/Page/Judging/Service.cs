@@ -18,29 +18,31 @@ internal sealed record Service(string Id, ResourceSummary[] Members, bool NeedsP
         resource.InClone is { IsUnique: true, IsPromotable: true } clone ? clone.Id : resource.Group;
 
     /// <summary>Returns the services that the enabled resources form, by id.</summary>
-    public static Dictionary<string, Service> AllOf(Snapshot snapshot)
+    public static Dictionary<string, Service> FindAll(Snapshot snapshot)
     {
         // A clone that is configured with no promoted instance is not expected to have a primary.
-        var unpromoted = snapshot.Inventory?.Clones.Where(each => each.Promoted == 0).Select(each => each.Group)
-            .ToHashSet() ?? [];
+        var groupsWithoutPrimary =
+            snapshot.Inventory?.Clones.Where(each => each.Promoted == 0).Select(each => each.Group)
+                .ToHashSet() ?? [];
         return snapshot.Status.Resources.Where(each => !each.IsDisabled).GroupBy(IdOf)
-            .ToDictionary(same => same.Key, same => Of(same.Key, [.. same], !unpromoted.Contains(same.Key)));
+            .ToDictionary(members => members.Key, members =>
+                Create(members.Key, [.. members], !groupsWithoutPrimary.Contains(members.Key)));
     }
 
-    private static Service Of(string id, ResourceSummary[] members, bool mayPromote)
+    private static Service Create(string id, ResourceSummary[] members, bool mayPromote)
     {
         var needsPrimary = mayPromote && members[0].InClone is { IsPromotable: true };
         var nodes = needsPrimary
             ? members.SelectMany(member => member.Instances).Where(each => each.State == ResourceState.Promoted)
                 .Select(each => each.Node).Distinct()
-            : members.Select(ActiveOn).Aggregate((some, others) => some.Intersect(others));
+            : members.Select(GetActiveNodes).Aggregate((common, next) => common.Intersect(next));
         return new Service(id, members, needsPrimary, [.. nodes]);
     }
 
     /// <summary>
     /// Returns the nodes where a resource is serving, which includes a replica that is changing its role.
     /// </summary>
-    private static IEnumerable<string> ActiveOn(ResourceSummary member) =>
+    private static IEnumerable<string> GetActiveNodes(ResourceSummary member) =>
         from each in member.Instances
         where each.State.IsRunning() || each.State is ResourceState.Promoting or ResourceState.Demoting
         select each.Node;

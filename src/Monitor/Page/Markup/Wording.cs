@@ -5,20 +5,20 @@ namespace Ocf.Monitor;
 /// <summary>Numbers, times and lists as the page writes them.</summary>
 internal static class Wording
 {
-    public static string Count(long number, string thing) => $"{number:N0} {thing}{(number == 1 ? "" : "s")}";
+    public static string Count(long number, string noun) => $"{number:N0} {noun}{(number == 1 ? "" : "s")}";
 
     /// <summary>
     /// Lists the first names and how many more there are. Pass <paramref name="total"/> if the list is incomplete.
     /// </summary>
-    public static string Some(IEnumerable<string> names, int limit = 4, int? total = null)
+    public static string ListFirst(IEnumerable<string> names, int limit = 4, int? total = null)
     {
         string[] all = [.. names];
-        var more = (total ?? all.Length) - Math.Min(all.Length, limit);
-        return string.Join(", ", all.Take(limit)) + (more > 0 ? $" and {more:N0} more" : "");
+        var omitted = (total ?? all.Length) - Math.Min(all.Length, limit);
+        return string.Join(", ", all.Take(limit)) + (omitted > 0 ? $" and {omitted:N0} more" : "");
     }
 
     /// <summary>Returns an enum value as lower-case words, such as "stop failed".</summary>
-    public static string Spelled(Enum value) =>
+    public static string ToWords(Enum value) =>
         JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()).Replace('-', ' ');
 
     public static string Duration(TimeSpan span) => span.TotalSeconds switch

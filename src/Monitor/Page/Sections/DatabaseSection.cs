@@ -10,19 +10,19 @@ internal static class DatabaseSection
         <div class="bar"><h2>Database {database.Id}</h2>
         <span class="quiet">{database.Replication} replication</span></div>
         <table><thead><tr><th>Node</th><th>Role</th><th>State</th><th>Timeline</th><th>Position</th><th>Lag</th></tr>
-        </thead><tbody>{Html.Each(database.Copies, Row)}</tbody></table>{Procedure(database.Procedure)}</section>
+        </thead><tbody>{Html.Each(database.Copies, RenderRow)}</tbody></table>{RenderProcedure(database.Procedure)}</section>
         """;
 
-    private static Html Procedure(ProcedureSummary? last) =>
+    private static Html RenderProcedure(ProcedureSummary? last) =>
         Html.If(last is { IsShown: true }, $"<p>{last?.Name ?? ""}: {last?.Activity ?? ""}</p>");
 
-    private static string Remarks(CopySummary copy) =>
+    private static string JoinRemarks(CopySummary copy) =>
         string.Join("; ", copy.Notes.Prepend(copy.Fault).Where(each => each != ""));
 
-    private static Html Row(CopySummary copy) => $"""
+    private static Html RenderRow(CopySummary copy) => $"""
         <tr data-key="{copy.Node}"><th scope="row" class="sign {HealthVerdict.LevelOf(copy)}">{copy.Node}</th>
         <td>{(copy.Role == CopyRole.None ? "" : copy.Role.Word())}</td>
-        <td>{copy.Activity}<p class="quiet">{Remarks(copy)}</p></td>
+        <td>{copy.Activity}<p class="quiet">{JoinRemarks(copy)}</p></td>
         <td>{Html.If(copy.Timeline > 0, $"{copy.Timeline}")}</td>
         <td>{(copy.Timeline > 0 ? CopyWords.Lsn(copy.Position) : "")}</td>
         <td>{(copy.Lag is { } lag ? CopyWords.Size(lag) : "")}</td></tr>

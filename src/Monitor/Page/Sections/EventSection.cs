@@ -11,30 +11,32 @@ internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset 
     /// For this long after the loss of a node, the list stays expanded down to that event, however many events follow
     /// it.
     /// </summary>
-    private static readonly TimeSpan RecentLoss = TimeSpan.FromHours(1);
+    private static readonly TimeSpan RecentLossWindow = TimeSpan.FromHours(1);
 
     public Html Render()
     {
         // If no node was lost recently, this is the default value, whose index is 0.
         var loss = rows.Index().FirstOrDefault(
-            each => each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLoss);
-        var shown = Math.Max(MinShown, loss.Index + 1);
-        Html more = $"<details><summary>{rows.Count - shown} earlier</summary>{List(rows.Skip(shown))}</details>";
+            each =>
+                each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLossWindow);
+        var shownCount = Math.Max(MinShown, loss.Index + 1);
+        Html earlierEvents =
+            $"<details><summary>{rows.Count - shownCount} earlier</summary>{RenderList(rows.Skip(shownCount))}</details>";
         return Html.If(rows.Count > 0, $"""
             <section id="events"><h2>Events</h2>
-            {List(rows.Take(shown))}{Html.If(rows.Count > shown, more)}</section>
+            {RenderList(rows.Take(shownCount))}{Html.If(rows.Count > shownCount, earlierEvents)}</section>
             """);
     }
 
-    private Html List(IEnumerable<EventRow> some) =>
-        $"""<ul class="log">{Html.Each(some, row => Item(row.Key, row.Entry, Folded(row)))}</ul>""";
+    private Html RenderList(IEnumerable<EventRow> listedRows) =>
+        $"""<ul class="log">{Html.Each(listedRows, row => RenderItem(row.Key, row.Entry, RenderFolded(row)))}</ul>""";
 
-    private Html Folded(EventRow row) => Html.If(row.FoldedCount > 0, $"""
+    private Html RenderFolded(EventRow row) => Html.If(row.FoldedCount > 0, $"""
         <details class="quiet"><summary>and {Wording.Count(row.FoldedCount, "similar event")} before it</summary>
-        <ul>{Html.Each(row.Folded, each => Item(each.Sequence, each, Html.Empty))}</ul>
+        <ul>{Html.Each(row.Folded, each => RenderItem(each.Sequence, each, Html.Empty))}</ul>
         {Html.If(row.FoldedCount > row.Folded.Length, $"<p>These are the last {row.Folded.Length}.</p>")}</details>
         """);
 
-    private Html Item(long key, FeedEntry entry, Html folded) =>
+    private Html RenderItem(long key, FeedEntry entry, Html folded) =>
         $"""<li data-key="{key}">{Wording.Time(entry.Time, now)}<div>{entry.Change.Text}{folded}</div></li>""";
 }

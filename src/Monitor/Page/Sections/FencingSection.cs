@@ -12,19 +12,19 @@ internal sealed class FencingSection(Assessment cluster)
     {
         var details = cluster.Status.Details;
         DeviceSummary[] devices = [.. details.Devices.OrderByDescending(Assessment.LevelOf)];
-        Html more = $"""
+        Html collapsedDevices = $"""
             <details><summary>{Count(devices.Length - ShownDevices, "more device")}</summary>
-            <ul>{Html.Each(devices.Skip(ShownDevices), Device)}</ul></details>
+            <ul>{Html.Each(devices.Skip(ShownDevices), RenderDevice)}</ul></details>
             """;
         return $"""
             <section id="fencing"><h2>Fencing</h2>
             {Html.If(devices.Length == 0, $"<p class=\"quiet\">The node reports no fence device.</p>")}
-            <ul>{Html.Each(devices.Take(ShownDevices), Device)}</ul>{Html.If(devices.Length > ShownDevices, more)}
-            <ul class="log">{Html.Each(details.Fencing.Take(MaxAttempts), Attempt)}</ul></section>
+            <ul>{Html.Each(devices.Take(ShownDevices), RenderDevice)}</ul>{Html.If(devices.Length > ShownDevices, collapsedDevices)}
+            <ul class="log">{Html.Each(details.Fencing.Take(MaxAttempts), RenderAttempt)}</ul></section>
             """;
     }
 
-    private static Html Device(DeviceSummary device)
+    private static Html RenderDevice(DeviceSummary device)
     {
         var level = Assessment.LevelOf(device);
         var isUsable = device.IsUsable;
@@ -32,12 +32,12 @@ internal sealed class FencingSection(Assessment cluster)
             ? $"answered {Duration(TimeSpan.FromSeconds(ago))} ago" : "has not answered yet";
         return $"""
             <li data-device="{device.Id}" data-usable="{isUsable}" data-key="{device.Id}" class="sign {level}">
-            <b>{device.Id}</b> <span>for {Some(device.Targets)}</span>
+            <b>{device.Id}</b> <span>for {ListFirst(device.Targets)}</span>
             <span class="quiet" title="{device.Agent}">{answered}</span><p>{device.Problem}</p></li>
             """;
     }
 
-    private Html Attempt(FenceLine line)
+    private Html RenderAttempt(FenceLine line)
     {
         var outcome = line.Outcome == FenceLine.Confirmed
             ? $"{line.Target} was fenced" : $"fencing {line.Target}: {line.Outcome}";

@@ -19,17 +19,17 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     public Html Render()
     {
         var words = query.Filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        ResourceVerdict[] found = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
-        var shown = found.Where(
-            (each, place) => query.ShowsAll || place < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
-        var count = (words.Length == 0 ? "" : $"{found.Length:N0} of ") + $"{cluster.Resources.Length:N0}";
-        var toggle = query.ShowsAll ? $"Show the first {ShownRows}" : $"Show all {found.Length:N0}";
+        ResourceVerdict[] matching = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
+        var shown = matching.Where(
+            (each, index) => query.ShowsAll || index < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
+        var count = (words.Length == 0 ? "" : $"{matching.Length:N0} of ") + $"{cluster.Resources.Length:N0}";
+        var toggle = query.ShowsAll ? $"Show the first {ShownRows}" : $"Show all {matching.Length:N0}";
         return $"""
             <section id="resources"><div class="bar"><h2>Resources</h2><span id="count" class="quiet">{count}</span>
             <input id="filter" type="search" maxlength="80" placeholder="Filter ( / )" autocomplete="off"
             aria-label="Filter by name, group, agent, state or node:NAME" spellcheck="false"></div>
-            <div id="rows">{Html.Each(shown, Row)}</div>
-            {Html.If(found.Length > ShownRows, $"<button id=\"all\" type=\"button\">{toggle}</button>")}</section>
+            <div id="rows">{Html.Each(shown, RenderRow)}</div>
+            {Html.If(matching.Length > ShownRows, $"<button id=\"all\" type=\"button\">{toggle}</button>")}</section>
             """;
     }
 
@@ -37,40 +37,40 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     /// Whether a resource matches one word of the filter. "node:NAME" matches that node exactly, and any other word
     /// matches part of a name, agent or state.
     /// </summary>
-    private static bool Matches(ResourceVerdict health, string word)
+    private static bool Matches(ResourceVerdict verdict, string word)
     {
         const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
-        var resource = health.Resource;
+        var resource = verdict.Resource;
         var nodes = resource.Instances.Select(each => each.Node);
         return word.StartsWith(NodePrefix, AnyCase)
             ? nodes.Any(node => node.Equals(word[NodePrefix.Length..], AnyCase))
-            : nodes.Concat([resource.Id, resource.Group, resource.Agent, health.State])
+            : nodes.Concat([resource.Id, resource.Group, resource.Agent, verdict.State])
                 .Any(text => text.Contains(word, AnyCase));
     }
 
-    private Html Row(ResourceVerdict health)
+    private Html RenderRow(ResourceVerdict verdict)
     {
-        var resource = health.Resource;
-        var id = health.Resource.Id;
+        var resource = verdict.Resource;
+        var id = verdict.Resource.Id;
         var nodes = resource.Instances.Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
             .OrderBy(each => each.State == ResourceState.Started)
             .Select(each => each.State == ResourceState.Promoted ? $"{each.Node} (primary)" : each.Node);
-        var why = resource.Obstacle != "" ? resource.Obstacle : cluster.Snapshot.Reasons.GetValueOrDefault(id);
-        var isOpen = query.Opened.TryGetValue(id, out var places);
+        var reason = resource.Obstacle != "" ? resource.Obstacle : cluster.Snapshot.Reasons.GetValueOrDefault(id);
+        var isOpen = query.Opened.TryGetValue(id, out var placements);
         return $"""
             <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
-            class="{health.Level}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
+            class="{verdict.Level}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
             {Html.If(resource.Group != id, $"<span class=\"quiet\">in {resource.Group}</span>")}</span>
-            <span class="sign">{health.State}</span><span>{Some(nodes, limit: 3)}</span>
-            <span class="quiet why">{why}</span>{Html.Each(Failures(resource).Take(isOpen ? int.MaxValue : 1), Note)}
-            </summary>{(isOpen ? Details(resource, places) : Html.Empty)}</details>
+            <span class="sign">{verdict.State}</span><span>{ListFirst(nodes, limit: 3)}</span>
+            <span class="quiet why">{reason}</span>{Html.Each(DescribeFailures(resource).Take(isOpen ? int.MaxValue : 1), RenderFailure)}
+            </summary>{(isOpen ? RenderDetails(resource, placements) : Html.Empty)}</details>
             """;
     }
 
-    private static Html Note(string text) => $"""<span class="failure">{text}</span>""";
+    private static Html RenderFailure(string text) => $"""<span class="failure">{text}</span>""";
 
     /// <summary>Returns one line for each failed or degraded instance, the most recent failure first.</summary>
-    private static IEnumerable<string> Failures(ResourceSummary resource) =>
+    private static IEnumerable<string> DescribeFailures(ResourceSummary resource) =>
         from each in resource.Instances
         where each.FailCount > 0 || each.IsDegraded
         orderby each.FailedAt descending
@@ -88,7 +88,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         return $"{prefix}on {instance.Node}{separator}{instance.Reason}";
     }
 
-    private Html Details(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
+    private Html RenderDetails(ResourceSummary resource, IReadOnlyList<PlaceSummary>? placements)
     {
         var details = cluster.Status.Details;
         var actions = cluster.Snapshot.Actions.Where(each => each.Resource == resource.Id).TakeLast(MaxActions);
@@ -96,28 +96,28 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             $"<li>{Time(each.At, cluster.Now)}<span>{each.Action} on {each.Node}: {each.Reason}</span></li>");
         var locations = details.Bans.Concat(details.Moves).Where(each => resource.IsPartOf(each.Resource));
         return $"""
-            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{Places(resource, places)}</ul>
-            <ul>{Html.Each(locations, Location)}</ul><ul class="log">{log}</ul></div>
+            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{RenderPlacements(resource, placements)}</ul>
+            <ul>{Html.Each(locations, RenderLocation)}</ul><ul class="log">{log}</ul></div>
             """;
     }
 
-    private Html Location(LocationSummary each) => $"""
-        <li><code>{each.Id}</code>: {each.Node}{ScoreOf(each.Score)}{(each.IsPromotedOnly ? " for the primary" : "")}
-        {Html.If(each.Until > 0, $"until {Time(each.Until * 1000, cluster.Now)}")}</li>
+    private Html RenderLocation(LocationSummary location) => $"""
+        <li><code>{location.Id}</code>: {location.Node}{FormatScore(location.Score)}{(location.IsPromotedOnly ? " for the primary" : "")}
+        {Html.If(location.Until > 0, $"until {Time(location.Until * 1000, cluster.Now)}")}</li>
         """;
 
     /// <summary>Renders the placement verdicts, best node first. Nodes with the same verdict share a line.</summary>
-    private static Html Places(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
+    private static Html RenderPlacements(ResourceSummary resource, IReadOnlyList<PlaceSummary>? placements)
     {
-        if (places is null) return $"<li>Asking the node…</li>";
-        if (places.Count == 0) return $"<li>The node cannot explain the placement now.</li>";
+        if (placements is null) return $"<li>Asking the node…</li>";
+        if (placements.Count == 0) return $"<li>The node cannot explain the placement now.</li>";
         return Html.Each(
-            places.OrderByDescending(each => (resource.MayBeOn(each.Node), each.Score))
-                .GroupBy(each => each.Text + ScoreOf(each.Score)),
-            same => $"<li>{string.Join(", ", same.Select(each => each.Node))}: <b>{same.Key}</b></li>");
+            placements.OrderByDescending(each => (resource.MayBeOn(each.Node), each.Score))
+                .GroupBy(each => each.Text + FormatScore(each.Score)),
+            group => $"<li>{string.Join(", ", group.Select(each => each.Node))}: <b>{group.Key}</b></li>");
     }
 
-    private static string ScoreOf(int? score) => score switch
+    private static string FormatScore(int? score) => score switch
     {
         null => "",
         >= Score.Infinity => ", score INFINITY",

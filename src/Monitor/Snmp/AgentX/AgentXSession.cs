@@ -12,21 +12,21 @@ internal sealed class AgentXSession : IAsyncDisposable
     /// The timeout that the master agent is asked to use. It is long because a response may have to wait for a frozen
     /// node.
     /// </summary>
-    private const byte AnswerSeconds = 30;
+    private const byte ResponseTimeoutSeconds = 30;
     private const byte DefaultPriority = 127;
     private const byte ReasonShutdown = 5;
 
     private static readonly uint[] SnmpTrapOid = [1, 3, 6, 1, 6, 3, 1, 1, 4, 1, 0];
 
     private readonly NetworkStream _stream;
-    private readonly SemaphoreSlim _writing = new(1);
-    private volatile Request _pending = new(0);
-    private uint _id;
+    private readonly SemaphoreSlim _writeLock = new(1);
+    private volatile Request _pendingRequest = new(0);
+    private uint _sessionId;
 
-    public AgentXSession(Socket connected, Func<Task<IMibView>> view)
+    public AgentXSession(Socket socket, Func<Task<IMibView>> getView)
     {
-        _stream = new NetworkStream(connected, ownsSocket: true);
-        Ended = Task.Run(() => ReceiveAsync(view));
+        _stream = new NetworkStream(socket, ownsSocket: true);
+        Ended = Task.Run(() => ReceiveAsync(getView));
     }
 
     /// <summary>A task that faults with the reason when the connection ends.</summary>
@@ -36,15 +36,16 @@ internal sealed class AgentXSession : IAsyncDisposable
     public async Task OpenAsync(uint[] subtree, CancellationToken cancellation)
     {
         // The first four bytes of both PDUs are the timeout, the priority (Register only) and unused fields.
-        var open = new PduWriter().Bytes(AnswerSeconds, 0, 0, 0).Oid(subtree).Octets("ocf monitor"u8);
+        var open =
+            new PduWriter().WriteBytes(ResponseTimeoutSeconds, 0, 0, 0).WriteOid(subtree).WriteOctets("ocf monitor"u8);
         var openResponse = await RequestAsync(PduType.Open, open, cancellation);
-        _id = Accepted(openResponse, "the session").Session;
+        _sessionId = EnsureAccepted(openResponse, "the session").Session;
 
-        var register = new PduWriter().Bytes(AnswerSeconds, DefaultPriority, 0, 0).Oid(subtree);
+        var register = new PduWriter().WriteBytes(ResponseTimeoutSeconds, DefaultPriority, 0, 0).WriteOid(subtree);
         var response = await RequestAsync(PduType.Register, register, cancellation);
-        if (ErrorOf(response) == AgentXError.DuplicateRegistration)
+        if (ReadError(response) == AgentXError.DuplicateRegistration)
             throw new IOException($"another subagent serves {string.Join('.', subtree)}; run one monitor per snmpd");
-        Accepted(response, "the registration");
+        EnsureAccepted(response, "the registration");
     }
 
     /// <summary>
@@ -52,61 +53,61 @@ internal sealed class AgentXSession : IAsyncDisposable
     /// </summary>
     public async Task<bool> NotifyAsync(uint[] type, IEnumerable<VarBind> variables, CancellationToken cancellation)
     {
-        var payload = new PduWriter().VarBind(new(SnmpTrapOid, new(SnmpType.ObjectIdentifier, Oid: type)));
-        foreach (var variable in variables) payload.VarBind(variable);
-        var error = ErrorOf(await RequestAsync(PduType.Notify, payload, cancellation));
+        var payload = new PduWriter().WriteVarBind(new(SnmpTrapOid, new(SnmpType.ObjectIdentifier, Oid: type)));
+        foreach (var variable in variables) payload.WriteVarBind(variable);
+        var error = ReadError(await RequestAsync(PduType.Notify, payload, cancellation));
         if (error == AgentXError.NotOpen) throw new EndOfStreamException();
         return error == AgentXError.None;
     }
 
     public async Task PingAsync(CancellationToken cancellation) =>
-        Accepted(await RequestAsync(PduType.Ping, new PduWriter(), cancellation), "a ping");
+        EnsureAccepted(await RequestAsync(PduType.Ping, new PduWriter(), cancellation), "a ping");
 
     public Task CloseAsync(CancellationToken cancellation) =>
-        RequestAsync(PduType.Close, new PduWriter().Bytes(ReasonShutdown, 0, 0, 0), cancellation);
+        RequestAsync(PduType.Close, new PduWriter().WriteBytes(ReasonShutdown, 0, 0, 0), cancellation);
 
     public async ValueTask DisposeAsync()
     {
         await _stream.DisposeAsync();
         await Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _writing.Dispose();
+        _writeLock.Dispose();
     }
 
-    private static AgentXError ErrorOf(Pdu response)
+    private static AgentXError ReadError(Pdu response)
     {
-        var reader = response.Reader();
-        _ = reader.UInt32(); // The master's sysUpTime.
-        return (AgentXError)reader.UInt16();
+        var reader = response.CreateReader();
+        _ = reader.ReadUInt32(); // The master's sysUpTime.
+        return (AgentXError)reader.ReadUInt16();
     }
 
-    private static Pdu Accepted(Pdu response, string what)
+    private static Pdu EnsureAccepted(Pdu response, string requestName)
     {
-        var error = ErrorOf(response);
+        var error = ReadError(response);
         if (error != AgentXError.None)
-            throw new IOException($"it refuses {what} with AgentX error {error:D}; see its log");
+            throw new IOException($"it refuses {requestName} with AgentX error {error:D}; see its log");
         return response;
     }
 
     private async Task<Pdu> RequestAsync(PduType type, PduWriter payload, CancellationToken cancellation)
     {
-        var request = new Request((_pending.Packet % int.MaxValue) + 1);
-        _pending = request;
-        await SendAsync(payload.ToPdu(type, _id, transaction: 0, request.Packet), cancellation);
+        var request = new Request((_pendingRequest.Packet % int.MaxValue) + 1);
+        _pendingRequest = request;
+        await SendAsync(payload.ToPdu(type, _sessionId, transaction: 0, request.Packet), cancellation);
         var completed = await Task.WhenAny(request.Response.Task, Ended).WaitAsync(cancellation);
         await completed; // Throws if the connection ended before the response arrived.
         return await request.Response.Task;
     }
 
-    private async Task ReceiveAsync(Func<Task<IMibView>> view)
+    private async Task ReceiveAsync(Func<Task<IMibView>> getView)
     {
         while (await Pdu.ReadAsync(_stream, CancellationToken.None) is { Type: not PduType.Close } pdu)
         {
             if (pdu.Type == PduType.Response)
             {
-                var request = _pending;
+                var request = _pendingRequest;
                 if (request.Packet == pdu.Packet) request.Response.TrySetResult(pdu);
             }
-            else if (Responder.Answer(pdu, await view()) is { } answer)
+            else if (Responder.Answer(pdu, await getView()) is { } answer)
             {
                 var response = answer.ToPdu(PduType.Response, pdu.Session, pdu.Transaction, pdu.Packet);
                 await SendAsync(response, CancellationToken.None);
@@ -118,14 +119,14 @@ internal sealed class AgentXSession : IAsyncDisposable
 
     private async Task SendAsync(ReadOnlyMemory<byte> pdu, CancellationToken cancellation)
     {
-        await _writing.WaitAsync(cancellation);
+        await _writeLock.WaitAsync(cancellation);
         try
         {
             await _stream.WriteAsync(pdu, cancellation);
         }
         finally
         {
-            _writing.Release();
+            _writeLock.Release();
         }
     }
 

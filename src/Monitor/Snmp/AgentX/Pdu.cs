@@ -22,10 +22,10 @@ internal sealed record Pdu(PduType Type, byte Flags, uint Session, uint Transact
         await stream.ReadExactlyAsync(header, cancellation);
         if (header[0] != Version) throw new InvalidDataException("the peer does not speak AgentX version 1");
         var fields = new PduReader(header[4..], (header[2] & NetworkByteOrder) != 0);
-        var session = fields.UInt32();
-        var transaction = fields.UInt32();
-        var packet = fields.UInt32();
-        var size = fields.UInt32();
+        var session = fields.ReadUInt32();
+        var transaction = fields.ReadUInt32();
+        var packet = fields.ReadUInt32();
+        var size = fields.ReadUInt32();
         if (size > MaxPayloadBytes || size % 4 != 0)
             throw new InvalidDataException($"a PDU has {size} bytes, not a multiple of 4 up to {MaxPayloadBytes}");
         var payload = new byte[size];
@@ -33,7 +33,7 @@ internal sealed record Pdu(PduType Type, byte Flags, uint Session, uint Transact
         return new((PduType)header[1], header[2], session, transaction, packet, payload);
     }
 
-    public PduReader Reader() => new(Payload, (Flags & NetworkByteOrder) != 0);
+    public PduReader CreateReader() => new(Payload, (Flags & NetworkByteOrder) != 0);
 }
 
 /// <summary>The PDU types of RFC 2741, 6.1 that this subagent uses.</summary>

@@ -11,38 +11,40 @@ internal sealed class PduReader(byte[] bytes, bool isBigEndian)
 
     public bool IsAtEnd => _position == bytes.Length;
 
-    public ushort UInt16() =>
-        isBigEndian ? BinaryPrimitives.ReadUInt16BigEndian(Take(2)) : BinaryPrimitives.ReadUInt16LittleEndian(Take(2));
+    public ushort ReadUInt16() =>
+        isBigEndian ? BinaryPrimitives.ReadUInt16BigEndian(ReadBytes(2)) : BinaryPrimitives.ReadUInt16LittleEndian(
+            ReadBytes(2));
 
-    public uint UInt32() =>
-        isBigEndian ? BinaryPrimitives.ReadUInt32BigEndian(Take(4)) : BinaryPrimitives.ReadUInt32LittleEndian(Take(4));
+    public uint ReadUInt32() =>
+        isBigEndian ? BinaryPrimitives.ReadUInt32BigEndian(ReadBytes(4)) : BinaryPrimitives.ReadUInt32LittleEndian(
+            ReadBytes(4));
 
     /// <summary>Reads an object identifier and its "include" flag (RFC 2741, 5.1).</summary>
-    public (uint[] Name, bool IsInclusive) Oid()
+    public (uint[] Name, bool IsInclusive) ReadOid()
     {
-        var head = Take(4);
+        var head = ReadBytes(4);
         var count = head[0];
         var prefix = head[1];
         var isInclusive = head[2] != 0;
         if (count > MaxSubIdentifiers) throw new InvalidDataException($"an OID has {count} sub-identifiers");
         // A prefix other than zero abbreviates 1.3.6.1.prefix.
         List<uint> name = prefix == 0 ? [] : [1, 3, 6, 1, prefix];
-        for (var i = 0; i < count; i++) name.Add(UInt32());
+        for (var i = 0; i < count; i++) name.Add(ReadUInt32());
         return ([.. name], isInclusive);
     }
 
-    public ReadOnlySpan<byte> Octets()
+    public ReadOnlySpan<byte> ReadOctets()
     {
-        long length = UInt32();
+        long length = ReadUInt32();
         var paddedLength = (length + 3) & ~3L; // Octet strings are padded to a multiple of four bytes.
-        return Take(paddedLength)[..(int)length];
+        return ReadBytes(paddedLength)[..(int)length];
     }
 
-    private ReadOnlySpan<byte> Take(long count)
+    private ReadOnlySpan<byte> ReadBytes(long count)
     {
         if (count > bytes.Length - _position) throw new InvalidDataException("a PDU ends within a field");
-        var taken = bytes.AsSpan(_position, (int)count);
-        _position += taken.Length;
-        return taken;
+        var slice = bytes.AsSpan(_position, (int)count);
+        _position += slice.Length;
+        return slice;
     }
 }

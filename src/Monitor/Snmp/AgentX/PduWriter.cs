@@ -10,46 +10,46 @@ internal sealed class PduWriter
 
     public int Length => _bytes.WrittenCount;
 
-    public PduWriter Bytes(params ReadOnlySpan<byte> bytes)
+    public PduWriter WriteBytes(params ReadOnlySpan<byte> bytes)
     {
         _bytes.Write(bytes);
         return this;
     }
 
-    public PduWriter UInt16(ushort value) => Bytes((byte)(value >> 8), (byte)(value & 0xff));
+    public PduWriter WriteUInt16(ushort value) => WriteBytes((byte)(value >> 8), (byte)(value & 0xff));
 
-    public PduWriter UInt32(uint value)
+    public PduWriter WriteUInt32(uint value)
     {
         BinaryPrimitives.WriteUInt32BigEndian(_bytes.GetSpan(4), value);
         _bytes.Advance(4);
         return this;
     }
 
-    public PduWriter Oid(ReadOnlySpan<uint> name)
+    public PduWriter WriteOid(ReadOnlySpan<uint> name)
     {
         // A leading 1.3.6.1.x is abbreviated to the single prefix byte x (RFC 2741, 5.1).
         var prefix = name is [1, 3, 6, 1, > 0 and <= byte.MaxValue, _, ..] ? name[4] : 0;
         var rest = prefix == 0 ? name : name[5..];
-        Bytes((byte)rest.Length, (byte)prefix, 0, 0);
-        foreach (var part in rest) UInt32(part);
+        WriteBytes((byte)rest.Length, (byte)prefix, 0, 0);
+        foreach (var part in rest) WriteUInt32(part);
         return this;
     }
 
-    public PduWriter Octets(ReadOnlySpan<byte> octets)
+    public PduWriter WriteOctets(ReadOnlySpan<byte> octets)
     {
         var padding = -octets.Length & 3; // Octet strings are padded to a multiple of four bytes.
-        return UInt32((uint)octets.Length).Bytes(octets).Bytes("\0\0\0"u8[..padding]);
+        return WriteUInt32((uint)octets.Length).WriteBytes(octets).WriteBytes("\0\0\0"u8[..padding]);
     }
 
-    public PduWriter VarBind(VarBind variable)
+    public PduWriter WriteVarBind(VarBind variable)
     {
         var value = variable.Value;
-        UInt16((ushort)value.Type).UInt16(0).Oid(variable.Name);
+        WriteUInt16((ushort)value.Type).WriteUInt16(0).WriteOid(variable.Name);
         return value.Type switch
         {
-            SnmpType.Integer or SnmpType.Counter32 or SnmpType.Gauge32 => UInt32(value.Number),
-            SnmpType.OctetString => Octets(value.Octets),
-            SnmpType.ObjectIdentifier => Oid(value.Oid),
+            SnmpType.Integer or SnmpType.Counter32 or SnmpType.Gauge32 => WriteUInt32(value.Number),
+            SnmpType.OctetString => WriteOctets(value.Octets),
+            SnmpType.ObjectIdentifier => WriteOid(value.Oid),
             _ => this,
         };
     }
@@ -58,9 +58,9 @@ internal sealed class PduWriter
     public ReadOnlyMemory<byte> ToPdu(PduType type, uint session, uint transaction, uint packet)
     {
         var pdu = new PduWriter()
-            .Bytes(Pdu.Version, (byte)type, Pdu.NetworkByteOrder, 0)
-            .UInt32(session).UInt32(transaction).UInt32(packet).UInt32((uint)Length)
-            .Bytes(_bytes.WrittenSpan);
+            .WriteBytes(Pdu.Version, (byte)type, Pdu.NetworkByteOrder, 0)
+            .WriteUInt32(session).WriteUInt32(transaction).WriteUInt32(packet).WriteUInt32((uint)Length)
+            .WriteBytes(_bytes.WrittenSpan);
         return pdu._bytes.WrittenMemory;
     }
 }

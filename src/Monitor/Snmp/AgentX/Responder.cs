@@ -15,44 +15,44 @@ internal static class Responder
         {
             return request.Type switch
             {
-                PduType.Get or PduType.GetNext or PduType.GetBulk => Read(request, view),
-                PduType.TestSet => Response(AgentXError.NotWritable, index: 1),
-                PduType.CommitSet => Response(AgentXError.CommitFailed),
-                PduType.UndoSet => Response(AgentXError.UndoFailed),
+                PduType.Get or PduType.GetNext or PduType.GetBulk => AnswerRead(request, view),
+                PduType.TestSet => BeginResponse(AgentXError.NotWritable, index: 1),
+                PduType.CommitSet => BeginResponse(AgentXError.CommitFailed),
+                PduType.UndoSet => BeginResponse(AgentXError.UndoFailed),
                 PduType.CleanupSet => null,
-                _ => Response(AgentXError.ParseError),
+                _ => BeginResponse(AgentXError.ParseError),
             };
         }
         catch (InvalidDataException)
         {
-            return Response(AgentXError.ParseError);
+            return BeginResponse(AgentXError.ParseError);
         }
     }
 
-    private static PduWriter Read(Pdu request, IMibView view)
+    private static PduWriter AnswerRead(Pdu request, IMibView view)
     {
-        var reader = request.Reader();
-        if (request.HasContext && !reader.Octets().IsEmpty) return Response(AgentXError.UnsupportedContext);
+        var reader = request.CreateReader();
+        if (request.HasContext && !reader.ReadOctets().IsEmpty) return BeginResponse(AgentXError.UnsupportedContext);
         var isBulk = request.Type == PduType.GetBulk;
         // GetNext is treated as a GetBulk in which no range repeats.
-        var nonRepeaters = isBulk ? reader.UInt16() : int.MaxValue;
-        var repetitions = isBulk ? reader.UInt16() : 0;
+        var nonRepeaters = isBulk ? reader.ReadUInt16() : int.MaxValue;
+        var repetitions = isBulk ? reader.ReadUInt16() : 0;
         List<SearchRange> ranges = [];
         while (!reader.IsAtEnd)
         {
-            var (start, isInclusive) = reader.Oid();
-            ranges.Add(new(start, isInclusive, reader.Oid().Name));
+            var (start, isInclusive) = reader.ReadOid();
+            ranges.Add(new(start, isInclusive, reader.ReadOid().Name));
         }
 
         var variables = request.Type == PduType.Get
             ? ranges.Select(range => new VarBind(range.Start, view.Get(range.Start)))
-            : ranges.Take(nonRepeaters).Select(range => Next(range, view))
-                .Concat(Repeat([.. ranges.Skip(nonRepeaters)], repetitions, view));
-        var response = Response(AgentXError.None);
+            : ranges.Take(nonRepeaters).Select(range => FindNext(range, view))
+                .Concat(ReadRepetitions([.. ranges.Skip(nonRepeaters)], repetitions, view));
+        var response = BeginResponse(AgentXError.None);
         foreach (var variable in variables)
         {
-            if (response.Length > MaxResponseBytes) return isBulk ? response : Response(AgentXError.TooBig);
-            response.VarBind(variable);
+            if (response.Length > MaxResponseBytes) return isBulk ? response : BeginResponse(AgentXError.TooBig);
+            response.WriteVarBind(variable);
         }
 
         return response;
@@ -62,14 +62,14 @@ internal static class Responder
     /// Returns the repeated part of a GetBulk response. Each round advances every range by one variable, until all
     /// ranges are at their end.
     /// </summary>
-    private static IEnumerable<VarBind> Repeat(SearchRange[] ranges, int repetitions, IMibView view)
+    private static IEnumerable<VarBind> ReadRepetitions(SearchRange[] ranges, int repetitions, IMibView view)
     {
         for (var hasMore = true; hasMore && repetitions > 0; repetitions--)
         {
             hasMore = false;
             for (var i = 0; i < ranges.Length; i++)
             {
-                var next = Next(ranges[i], view);
+                var next = FindNext(ranges[i], view);
                 ranges[i] = new(next.Name, IsInclusive: false, ranges[i].End);
                 hasMore |= next.Value.Type != SnmpType.EndOfMibView;
                 yield return next;
@@ -78,7 +78,7 @@ internal static class Responder
     }
 
     /// <summary>Returns the first variable in a range, or endOfMibView. An empty end means no upper bound.</summary>
-    private static VarBind Next(SearchRange range, IMibView view)
+    private static VarBind FindNext(SearchRange range, IMibView view)
     {
         if (view.Next(range.Start, range.IsInclusive) is { } next)
         {
@@ -90,8 +90,8 @@ internal static class Responder
     }
 
     /// <summary>Starts a response with its fixed fields: sysUpTime (zero), the error and the error index.</summary>
-    private static PduWriter Response(AgentXError error, ushort index = 0) =>
-        new PduWriter().UInt32(0).UInt16((ushort)error).UInt16(index);
+    private static PduWriter BeginResponse(AgentXError error, ushort index = 0) =>
+        new PduWriter().WriteUInt32(0).WriteUInt16((ushort)error).WriteUInt16(index);
 
     private readonly record struct SearchRange(uint[] Start, bool IsInclusive, uint[] End);
 }

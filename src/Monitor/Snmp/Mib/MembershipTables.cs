@@ -7,11 +7,12 @@ namespace Ocf.Monitor;
 /// <summary>Builds the OCF-MIB tables of the cluster, its nodes, links, views and zones from a snapshot.</summary>
 internal static class MembershipTables
 {
-    public static MibTable[] Of(Snapshot snapshot) =>
-        [Cluster(snapshot, snapshot.Judge()), Nodes(snapshot), Links(snapshot), Views(snapshot), Quorum(snapshot)];
+    public static MibTable[] Build(Snapshot snapshot) =>
+        [BuildClusterTable(snapshot, snapshot.EvaluateHealth()), BuildNodeTable(snapshot), BuildLinkTable(snapshot),
+            BuildViewTable(snapshot), BuildZoneTable(snapshot)];
 
-    private static MibTable Cluster(Snapshot snapshot, HealthVerdict verdict) => MibTable
-        .Of<StatusDetails>(
+    private static MibTable BuildClusterTable(Snapshot snapshot, HealthVerdict verdict) => MibTable
+        .CreateBuilder<StatusDetails>(
             number: 3, "Cluster", snapshot.IsAnswering ? [snapshot.Status.Details] : [], "The whole cluster.")
         .Text("View", _ => snapshot.Status.ViewName, "The id of the view, as in ocf status; empty without one.")
         .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has quorum.")
@@ -34,33 +35,34 @@ internal static class MembershipTables
         .Text("HealthText", _ => verdict.Summary, "The findings behind ocfHealth, worst first; empty if it is ok.")
         .Build();
 
-    private static MibTable Nodes(Snapshot snapshot)
+    private static MibTable BuildNodeTable(Snapshot snapshot)
     {
-        NodeSurvival Survival(NodeSummary node) => snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
+        NodeSurvival ForecastFor(NodeSummary node) => snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
             ?? NodeSurvival.Unknown(node.Name, node.IsMember ? "it has not been reported" : "it is not a member");
 
-        return MibTable.Of(number: 4, "Node", snapshot.Status.Nodes, "The configured nodes.")
+        return MibTable.CreateBuilder(number: 4, "Node", snapshot.Status.Nodes, "The configured nodes.")
             .Key("Name", row => row.Name, "The name of the node.")
             .Choice<NodeCondition>("State", row => row.Condition, "An unclean node is lost and not yet fenced.")
             .Truth("Remote", row => row.IsRemote, "Whether it is a remote node.")
             .Number("Votes", row => snapshot.Quorum?.Nodes.Where(each => each.Name == row.Name).Sum(each => each.Votes),
                 "Its votes.")
-            .Choice<SurvivalVerdict>("Survival", row => Survival(row).Verdict,
+            .Choice<SurvivalVerdict>("Survival", row => ForecastFor(row).Verdict,
                 "Whether all running services would survive if it failed now. See ocfOutageTable.")
             .Number("ServicesAtRisk",
-                row => Survival(row) is { Verdict: not SurvivalVerdict.Unknown } known ? known.Services : null,
+                row => ForecastFor(row) is { Verdict: not SurvivalVerdict.Unknown } known ? known.Services : null,
                 "The services that would stay down or without a primary if it failed now.")
             .Text("SurvivalReason",
-                row => Survival(row).WhyUnknown + string.Join("; ", Survival(row).Outages.Select(each => each.Reason)),
+                row => ForecastFor(row).WhyUnknown
+                    + string.Join("; ", ForecastFor(row).Outages.Select(each => each.Reason)),
                 "Why ocfNodeSurvival is outage or unknown.")
             .Build();
     }
 
-    private static MibTable Links(Snapshot snapshot) => MibTable
-        .Of(
+    private static MibTable BuildLinkTable(Snapshot snapshot) => MibTable
+        .CreateBuilder(
             number: 5,
             "Link",
-            snapshot.Peers.SelectMany(LinksTo),
+            snapshot.Peers.SelectMany(GetLinkRows),
             "The links from this node to other nodes and to routers.")
         .Key("Peer", row => row.Peer.Node, "The name of the node, or the address of the router.")
         .Key("Network", row => row.Network,
@@ -73,7 +75,7 @@ internal static class MembershipTables
         .Build();
 
     /// <summary>Returns one row for the peer as a whole, and one for each network that leads to it.</summary>
-    private static IEnumerable<Link> LinksTo(PeerEvidence peer)
+    private static IEnumerable<Link> GetLinkRows(PeerEvidence peer)
     {
         var stateIfHeard = peer.IsImpaired ? NetworkCondition.Lossy : NetworkCondition.Up;
         var state = peer.IsHeard ? stateIfHeard : NetworkCondition.Down;
@@ -85,8 +87,9 @@ internal static class MembershipTables
         }
     }
 
-    private static MibTable Views(Snapshot snapshot) => MibTable
-        .Of(number: 6, "View", snapshot.Inventory?.Views, "The last views of this node since ocfDaemonStartTime.")
+    private static MibTable BuildViewTable(Snapshot snapshot) => MibTable
+        .CreateBuilder(
+            number: 6, "View", snapshot.Inventory?.Views, "The last views of this node since ocfDaemonStartTime.")
         .Index("Epoch", row => (long)ViewId.FromPacked(row.Id).Epoch, "The epoch of the view.")
         .Index("Founder", row => ViewId.FromPacked(row.Id).Founder.Index, "The number of the node that proposed it.")
         .Time("Time", row => row.At, "When this node installed it.")
@@ -95,8 +98,8 @@ internal static class MembershipTables
         .Text("Members", row => string.Join(' ', row.Members), "Its nodes, oldest first and separated by spaces.")
         .Build();
 
-    private static MibTable Quorum(Snapshot snapshot) => MibTable
-        .Of(
+    private static MibTable BuildZoneTable(Snapshot snapshot) => MibTable
+        .CreateBuilder(
             number: 7,
             "Zone",
             snapshot.Quorum?.Zones,

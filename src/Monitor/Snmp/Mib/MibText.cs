@@ -19,23 +19,23 @@ internal static class MibText
     {
         if (text.Any(char.IsControl)) text = string.Concat(text.Select(each => char.IsControl(each) ? ' ' : each));
         var bytes = Encoding.UTF8.GetBytes(text);
-        return bytes.Length <= MaxTextBytes ? bytes : Cut(bytes, MaxTextBytes, "...");
+        return bytes.Length <= MaxTextBytes ? bytes : Truncate(bytes, MaxTextBytes, "...");
     }
 
     /// <summary>
     /// Returns the table index for a name. It depends only on the name, so it is the same on every node and after every
     /// change.
     /// </summary>
-    public static uint[] Key(string name)
+    public static uint[] EncodeKey(string name)
     {
         var bytes = Encoding.UTF8.GetBytes(name);
         // A long name is truncated, and ends with part of its hash so that it stays unique.
         if (bytes.Length > MaxKeyBytes)
-            bytes = Cut(bytes, MaxKeyBytes, $"~{Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 8)}");
+            bytes = Truncate(bytes, MaxKeyBytes, $"~{Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 8)}");
         return [(uint)bytes.Length, .. bytes];
     }
 
-    private static byte[] Cut(byte[] utf8, int limit, string suffix)
+    private static byte[] Truncate(byte[] utf8, int limit, string suffix)
     {
         var end = limit - suffix.Length;
         // Step back over UTF-8 continuation bytes (10xxxxxx), so that no character is cut in half.

@@ -10,7 +10,7 @@ internal sealed record MibView(MibTable[] Tables) : IMibView
     public VarBind? Next(uint[] name, bool isInclusive)
     {
         foreach (var table in Tables)
-            foreach (var variable in table.After(name, isInclusive))
+            foreach (var variable in table.GetVariablesAfter(name, isInclusive))
                 return variable;
         return null;
     }

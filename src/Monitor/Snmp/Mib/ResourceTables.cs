@@ -8,7 +8,7 @@ namespace Ocf.Monitor;
 internal static class ResourceTables
 {
     /// <summary>The values of <c>ocfResourceState</c>. Their order determines their numbers in the MIB.</summary>
-    private enum Summary
+    private enum OverallState
     {
         Unknown,
         Stopped,
@@ -26,16 +26,19 @@ internal static class ResourceTables
         Failed,
     }
 
-    public static MibTable[] Of(Snapshot snapshot) =>
+    public static MibTable[] Build(Snapshot snapshot) =>
     [
-        Resources(snapshot.Status, ResourceJudge.IsAllKnown(snapshot.Status.Nodes)), Instances(snapshot.Status),
-        Groups(snapshot.Status), Devices(snapshot), Fencing(snapshot.Status), Outages(snapshot),
+        BuildResourceTable(snapshot.Status, ResourceJudge.IsAllKnown(snapshot.Status.Nodes)),
+        BuildInstanceTable(snapshot.Status),
+        BuildGroupTable(snapshot.Status), BuildDeviceTable(snapshot), BuildFenceTable(snapshot.Status),
+        BuildOutageTable(snapshot),
     ];
 
-    private static MibTable Resources(ClusterStatus status, bool isComplete) => MibTable
-        .Of(number: 8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
+    private static MibTable BuildResourceTable(ClusterStatus status, bool isComplete) => MibTable
+        .CreateBuilder(
+            number: 8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
         .Key("Name", row => row.Id, "The id of the resource.")
-        .Choice<Summary>("State", row => Summarize(row, isComplete),
+        .Choice<OverallState>("State", row => Summarize(row, isComplete),
             "The first that holds for any instance: failed, degraded, promoted, started, changing, unknown, stopped.")
         .Text("Nodes", row => string.Join(' ', row.RunsOn), "The nodes that report it running, separated by spaces.")
         .Text("Parent", row => row.Group == row.Id ? "" : row.Group, "Its resource group; empty without one.")
@@ -47,19 +50,22 @@ internal static class ResourceTables
         .Text("Obstacle", row => row.Obstacle, "What keeps it from its target state; empty if nothing does.")
         .Build();
 
-    private static Summary Summarize(ResourceSummary resource, bool isComplete)
+    private static OverallState Summarize(ResourceSummary resource, bool isComplete)
     {
-        bool Any(Func<ResourceState, bool> holds) => resource.Instances.Any(each => holds(each.State));
-        if (Any(state => state is ResourceState.Failed or ResourceState.StopFailed)) return Summary.Failed;
-        if (resource.Instances.Any(each => each.IsDegraded)) return Summary.Degraded;
-        if (Any(state => state == ResourceState.Promoted)) return Summary.Promoted;
-        if (resource.RunsOn.Any()) return Summary.Started;
-        if (Any(state => state is not (ResourceState.Stopped or ResourceState.Unknown))) return Summary.Changing;
-        return !isComplete || Any(state => state == ResourceState.Unknown) ? Summary.Unknown : Summary.Stopped;
+        bool AnyInstance(Func<ResourceState, bool> predicate) => resource.Instances.Any(each => predicate(each.State));
+        if (AnyInstance(state => state is ResourceState.Failed or ResourceState.StopFailed)) return OverallState.Failed;
+        if (resource.Instances.Any(each => each.IsDegraded)) return OverallState.Degraded;
+        if (AnyInstance(state => state == ResourceState.Promoted)) return OverallState.Promoted;
+        if (resource.RunsOn.Any()) return OverallState.Started;
+        if (AnyInstance(state => state is not (ResourceState.Stopped or ResourceState.Unknown)))
+            return OverallState.Changing;
+        return !isComplete || AnyInstance(state => state == ResourceState.Unknown)
+            ? OverallState.Unknown
+            : OverallState.Stopped;
     }
 
-    private static MibTable Instances(ClusterStatus status) => MibTable
-        .Of(
+    private static MibTable BuildInstanceTable(ClusterStatus status) => MibTable
+        .CreateBuilder(
             number: 9,
             "Instance",
             from each in status.Resources from instance in each.Instances select (each.Id, instance),
@@ -73,40 +79,41 @@ internal static class ResourceTables
         .Text("Reason", row => row.instance.Reason, "Why it is degraded, or why it last failed.")
         .Build();
 
-    private static MibTable Groups(ClusterStatus status) => MibTable
-        .Of(
+    private static MibTable BuildGroupTable(ClusterStatus status) => MibTable
+        .CreateBuilder(
             number: 10,
             "ResourceGroup",
             status.Resources.Where(each => each.Group != each.Id).GroupBy(each => each.Group),
             "The resource groups.")
         .Key("Name", row => row.Key, "The id of the group.")
         .Number("Size", row => row.Count(), "The number of its resources.")
-        .Text("Nodes", row => string.Join(' ', row.First().RunsOn.Where(on => row.All(one => one.RunsOn.Contains(on)))),
+        .Text("Nodes", row =>
+            string.Join(' ', row.First().RunsOn.Where(node => row.All(member => member.RunsOn.Contains(node)))),
             "The nodes that report all its resources running, separated by spaces.")
         .Build();
 
-    private static MibTable Devices(Snapshot snapshot)
+    private static MibTable BuildDeviceTable(Snapshot snapshot)
     {
-        DeviceCheck? Check(string id) => snapshot.Inventory?.DeviceChecks.FirstOrDefault(each => each.Device == id);
-        static DeviceState State(DeviceSummary device) =>
+        DeviceCheck? FindCheck(string id) => snapshot.Inventory?.DeviceChecks.FirstOrDefault(each => each.Device == id);
+        static DeviceState GetState(DeviceSummary device) =>
             device.IsUsable switch { true => DeviceState.Ok, false => DeviceState.Failed, null => DeviceState.Unknown };
 
-        return MibTable.Of(number: 11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
+        return MibTable.CreateBuilder(number: 11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
             .Key("Name", row => row.Id, "The id of the device.")
-            .Choice<DeviceState>("State", row => State(row), "Failed if any member cannot rely on it.")
+            .Choice<DeviceState>("State", row => GetState(row), "Failed if any member cannot rely on it.")
             .Text("Agent", row => row.Agent, "Its fence agent.")
             .Text("Targets", row => string.Join(' ', row.Targets), "The nodes that it can fence, separated by spaces.")
-            .Gauge("CheckAgeSeconds", row => Check(row.Id)?.AgeSeconds, "The time since any member checked it.")
+            .Gauge("CheckAgeSeconds", row => FindCheck(row.Id)?.AgeSeconds, "The time since any member checked it.")
             .Text("Problem", row => row.Problem, "Which members cannot rely on it, and why.")
             .Build();
     }
 
-    private static MibTable Fencing(ClusterStatus status)
+    private static MibTable BuildFenceTable(ClusterStatus status)
     {
         // A row is indexed by its second and its target, so attempts that share both are numbered.
         var rows = status.Details.Fencing.Reverse().GroupBy(line => (line.At / 1000, line.Target))
-            .SelectMany(same => same.Index());
-        return MibTable.Of(
+            .SelectMany(attempts => attempts.Index());
+        return MibTable.CreateBuilder(
             number: 12, "Fence", rows, "The last attempts at fencing, and those that this node has pending.")
             .Index("Second", row => row.Item.At / 1000, "ocfFenceTime in seconds since 1970; zero without one.")
             .Key("Target", row => row.Item.Target, "The node to be fenced.")
@@ -120,14 +127,14 @@ internal static class ResourceTables
             .Build();
     }
 
-    private static MibTable Outages(Snapshot snapshot)
+    private static MibTable BuildOutageTable(Snapshot snapshot)
     {
         var rows =
             from node in snapshot.Survival
             from outage in node.Outages
             from service in outage.Down.Concat(outage.WithoutPrimary)
             select (node.Node, service, outage);
-        return MibTable.Of(
+        return MibTable.CreateBuilder(
             number: 13, "Outage", rows, "The services that would be lost if a node failed now; 200 per node.")
             .Key("Node", row => row.Node, "The node that would fail.")
             .Key("Service", row => row.service, "The resource, resource group or clone that would be lost.")

@@ -5,22 +5,24 @@ namespace Ocf.Monitor;
 /// <summary>Builds the OCF-MIB tables of process groups, locks, transactions, components and counters.</summary>
 internal static class ServiceTables
 {
-    public static MibTable[] Of(Snapshot snapshot) =>
+    public static MibTable[] Build(Snapshot snapshot) =>
     [
-        Groups(snapshot.Inventory), Members(snapshot.Inventory?.Groups ?? []), Lockspaces(snapshot.Inventory),
-        InDoubt(snapshot.Inventory), Components(snapshot.Inventory), Events(snapshot.Inventory), Statistics(snapshot),
+        BuildGroupTable(snapshot.Inventory), BuildMemberTable(snapshot.Inventory?.Groups ?? []),
+        BuildLockspaceTable(snapshot.Inventory),
+        BuildInDoubtTable(snapshot.Inventory), BuildComponentTable(snapshot.Inventory),
+        BuildEventTable(snapshot.Inventory), BuildStatistics(snapshot),
     ];
 
-    private static MibTable Groups(Inventory? inventory) => MibTable
-        .Of(number: 14, "Group", inventory?.Groups, $"The first {Inventory.MaxRows} process groups by name.")
+    private static MibTable BuildGroupTable(Inventory? inventory) => MibTable
+        .CreateBuilder(number: 14, "Group", inventory?.Groups, $"The first {Inventory.MaxRows} process groups by name.")
         .Key("Name", row => row.Name, "The name of the group.")
         .Number("Size", row => row.Size, "The number of its members.")
         .Truth("Quorate", row => row.IsQuorate,
             "Whether it has quorum; absent unless it has a quorum rule and a member on this node.")
         .Build();
 
-    private static MibTable Members(IReadOnlyList<GroupSummary> groups) => MibTable
-        .Of(number: 15, "Member", from each in groups from member in each.Members select (each.Name, member),
+    private static MibTable BuildMemberTable(IReadOnlyList<GroupSummary> groups) => MibTable
+        .CreateBuilder(number: 15, "Member", from each in groups from member in each.Members select (each.Name, member),
             $"The first {Inventory.MaxMembers} members of process groups.")
         .Key("Group", row => row.Name, "The name of the group.")
         .Key("Node", row => row.member.Node, "The node of the member.")
@@ -29,8 +31,8 @@ internal static class ServiceTables
         .Number("ProcessId", row => row.member.ProcessId, "Its process id; zero if unknown.")
         .Build();
 
-    private static MibTable Lockspaces(Inventory? inventory) => MibTable
-        .Of(
+    private static MibTable BuildLockspaceTable(Inventory? inventory) => MibTable
+        .CreateBuilder(
             number: 16,
             "Lockspace",
             inventory?.Lockspaces,
@@ -41,8 +43,8 @@ internal static class ServiceTables
         .Gauge("Waiting", row => row.Waiting, "Their requests and conversions that wait.")
         .Build();
 
-    private static MibTable InDoubt(Inventory? inventory) => MibTable
-        .Of(
+    private static MibTable BuildInDoubtTable(Inventory? inventory) => MibTable
+        .CreateBuilder(
             number: 17,
             "InDoubt",
             inventory?.InDoubt,
@@ -53,21 +55,23 @@ internal static class ServiceTables
         .Gauge("AgeSeconds", row => row.AgeSeconds, "The time since it began.")
         .Build();
 
-    private static MibTable Components(Inventory? inventory) => MibTable
-        .Of(number: 18, "Component", inventory?.Components, "The components and plug-ins that this node runs.")
+    private static MibTable BuildComponentTable(Inventory? inventory) => MibTable
+        .CreateBuilder(
+            number: 18, "Component", inventory?.Components, "The components and plug-ins that this node runs.")
         .Key("Role", row => row.Role, "The role, such as quorum.")
         .Text("Name", row => row.Name, "The implementation.")
         .Truth("Plugin", row => row.IsPlugin, "Whether it is a plug-in.")
         .Build();
 
-    private static MibTable Events(Inventory? inventory) => MibTable
-        .Of(number: 19, "Event", inventory?.Events, "The changes that this node has seen, by kind.")
+    private static MibTable BuildEventTable(Inventory? inventory) => MibTable
+        .CreateBuilder(number: 19, "Event", inventory?.Events, "The changes that this node has seen, by kind.")
         .Key("Kind", row => row.Kind.Name(), "The kind, such as node-left.")
         .Counter("Occurrences", row => row.Count, "How many there were since ocfDaemonStartTime.")
         .Build();
 
-    private static MibTable Statistics(Snapshot snapshot) => MibTable
-        .Of(number: 20, "Statistics", [snapshot.Counters], "Locks, transactions, the replicated state and the journal.")
+    private static MibTable BuildStatistics(Snapshot snapshot) => MibTable
+        .CreateBuilder(
+            number: 20, "Statistics", [snapshot.Counters], "Locks, transactions, the replicated state and the journal.")
         .Gauge("Locks", row => row?.Locks, "The locks that clients of this node hold or wait for.")
         .Counter("LockGrants", row => row?.LockGrants, "The locks granted to clients of this node.")
         .Counter("Deadlocks", row => row?.Deadlocks, "The deadlocks that this node has broken.")

@@ -13,14 +13,14 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     private readonly List<MibColumn> _columns = [];
 
     /// <summary>The rows in index order. <see cref="Build"/> sets them, and the columns read them later.</summary>
-    private TRow[] _sorted = [];
+    private TRow[] _sortedRows = [];
 
     /// <summary>
     /// Adds a name to the index, and also a column with the full name, because the index may shorten it.
     /// </summary>
     public TableBuilder<TRow> Key(string name, Func<TRow, string> read, string description)
     {
-        _keys.Add((new($"{name}Key", "OcfKey", $"The key of ocf{table}{name}."), row => MibText.Key(read(row))));
+        _keys.Add((new($"{name}Key", "OcfKey", $"The key of ocf{table}{name}."), row => MibText.EncodeKey(read(row))));
         return Text(name, read, description);
     }
 
@@ -31,12 +31,12 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         return this;
     }
 
-    public TableBuilder<TRow> Text(string name, Func<TRow, string?> read, string description) => Add(
+    public TableBuilder<TRow> Text(string name, Func<TRow, string?> read, string description) => AddColumn(
         new(name, "OcfText", description),
         row => read(row) is { } text ? new(SnmpType.OctetString, Octets: MibText.Encode(text)) : null);
 
     /// <summary>Adds a TruthValue column, in which 1 is true and 2 is false (RFC 2579).</summary>
-    public TableBuilder<TRow> Truth(string name, Func<TRow, bool?> read, string description) => Add(
+    public TableBuilder<TRow> Truth(string name, Func<TRow, bool?> read, string description) => AddColumn(
         new(name, "TruthValue", description),
         row => read(row) is { } truth ? new(SnmpType.Integer, truth ? 1u : 2u) : null);
 
@@ -45,30 +45,30 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     {
         var values = Enum.GetValues<T>();
         var labels = values.Select((value, i) => $"{JsonNamingPolicy.CamelCase.ConvertName($"{value}")}({i + 1})");
-        return Add(
+        return AddColumn(
             new(name, $"INTEGER {{ {string.Join(", ", labels)} }}", description),
             row => read(row) is { } value ? new(SnmpType.Integer, (uint)(Array.IndexOf(values, value) + 1)) : null);
     }
 
     public TableBuilder<TRow> Number(string name, Func<TRow, long?> read, string description) =>
-        Add(new(name, "Unsigned32", description), row => Saturated(read(row)));
+        AddColumn(new(name, "Unsigned32", description), row => ToSaturatedGauge(read(row)));
 
     public TableBuilder<TRow> Gauge(string name, Func<TRow, long?> read, string description) =>
-        Add(new(name, "Gauge32", description), row => Saturated(read(row)), isMeasurement: true);
+        AddColumn(new(name, "Gauge32", description), row => ToSaturatedGauge(read(row)), isMeasurement: true);
 
-    public TableBuilder<TRow> Counter(string name, Func<TRow, long?> read, string description) => Add(
+    public TableBuilder<TRow> Counter(string name, Func<TRow, long?> read, string description) => AddColumn(
         new(name, "Counter32", description),
         row => read(row) is { } count ? new(SnmpType.Counter32, uint.CreateTruncating(count)) : null,
         isMeasurement: true);
 
     /// <summary>Adds a DateAndTime column. <paramref name="read"/> returns milliseconds since 1970.</summary>
-    public TableBuilder<TRow> Time(string name, Func<TRow, long?> read, string description) => Add(
+    public TableBuilder<TRow> Time(string name, Func<TRow, long?> read, string description) => AddColumn(
         new(name, "DateAndTime", description),
-        row => read(row) is { } at ? DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(at)) : null);
+        row => read(row) is { } at ? ToDateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(at)) : null);
 
     public MibTable Build()
     {
-        SortedDictionary<uint[], TRow> byIndex = new(MibTable.Order);
+        SortedDictionary<uint[], TRow> byIndex = new(MibTable.OidComparer);
         foreach (var row in rows)
         {
             // The single row of a group of scalars has the index 0.
@@ -76,23 +76,23 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
             byIndex[index] = row;
         }
 
-        _sorted = [.. byIndex.Values];
+        _sortedRows = [.. byIndex.Values];
         return new(number, table, summary, [.. _keys.Select(key => key.Definition)], [.. _columns], [.. byIndex.Keys]);
     }
 
-    private static SnmpValue? Saturated(long? value) =>
+    private static SnmpValue? ToSaturatedGauge(long? value) =>
         value is { } known ? new(SnmpType.Gauge32, uint.CreateSaturating(known)) : null;
 
     /// <summary>Encodes a UTC time as in RFC 2579: date, time, tenths of a second, and the offset +0:00.</summary>
-    private static SnmpValue DateAndTime(DateTimeOffset at) => new(SnmpType.OctetString, Octets:
+    private static SnmpValue ToDateAndTime(DateTimeOffset at) => new(SnmpType.OctetString, Octets:
     [
         (byte)(at.Year >> 8), (byte)(at.Year & 0xff), (byte)at.Month, (byte)at.Day,
         (byte)at.Hour, (byte)at.Minute, (byte)at.Second, (byte)(at.Millisecond / 100), (byte)'+', 0, 0,
     ]);
 
-    private TableBuilder<TRow> Add(MibObject definition, Func<TRow, SnmpValue?> read, bool isMeasurement = false)
+    private TableBuilder<TRow> AddColumn(MibObject definition, Func<TRow, SnmpValue?> read, bool isMeasurement = false)
     {
-        _columns.Add(new(definition, isMeasurement, row => read(_sorted[row])));
+        _columns.Add(new(definition, isMeasurement, row => read(_sortedRows[row])));
         return this;
     }
 }

@@ -12,38 +12,40 @@ internal static unsafe class EventExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_event_publish")]
     public static int Publish(
         int handle, byte* topic, byte* data, nuint length, CEventProperties* properties, ulong* number, int timeout) =>
-        Posix.Do(() =>
+        Posix.Run(() =>
         {
             var session = Handles.Get<Session>(handle);
-            var target = session.Cluster.Topic(Arguments.Text(topic));
-            var (text, bytes) = ServiceArguments.Data(data, length);
+            var target = session.Cluster.Topic(Arguments.ReadText(topic));
+            var (text, bytes) = ServiceArguments.ReadData(data, length);
             var newEvent = new NewEvent(text ?? "") { Publisher = Path.GetFileName(Environment.ProcessPath) ?? "" };
             if (bytes is not null) newEvent = newEvent with { Bytes = bytes };
-            if (properties is not null) newEvent = ServiceArguments.Sized(properties).ApplyTo(newEvent);
-            var published = session.Change(stop => target.PublishAsync(newEvent, stop), Arguments.Timeout(timeout));
-            if (number is not null) *number = published;
+            if (properties is not null) newEvent = ServiceArguments.ReadSizedStruct(properties).ApplyTo(newEvent);
+            var eventNumber =
+                session.ChangeWithRetry(stop => target.PublishAsync(newEvent, stop), Arguments.ReadTimeout(timeout));
+            if (number is not null) *number = eventNumber;
         });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_event_subscribe")]
     public static int SubscribeInSession(
-        int handle, byte* topic, CEventFilter* filter, delegate* unmanaged<nint, void> fn, nint context, int timeout) =>
+        int handle, byte* topic, CEventFilter* filter, delegate* unmanaged<nint, void> callback, nint context,
+        int timeout) =>
         Posix.Call(() =>
         {
             var session = Handles.Get<Session>(handle);
-            var wanted = filter is null ? null : ServiceArguments.Sized(filter).Read();
-            var source = OpenSource(session, Arguments.Text(topic), wanted, Arguments.Timeout(timeout));
-            return new EventSubscription(session, ownsSession: false, source, Wrap(fn), context).Open();
+            var subscription = filter is null ? null : ServiceArguments.ReadSizedStruct(filter).ToSubscription();
+            var source = OpenSource(session, Arguments.ReadText(topic), subscription, Arguments.ReadTimeout(timeout));
+            return new EventSubscription(session, ownsSession: false, source, ToDelegate(callback), context).Open();
         });
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_subscribe")]
-    public static int Subscribe(byte* topic, delegate* unmanaged<nint, void> fn) => DraftCall(() =>
+    public static int Subscribe(byte* topic, delegate* unmanaged<nint, void> callback) => CallDraftApi(() =>
     {
-        var name = Arguments.Text(topic);
+        var name = Arguments.ReadText(topic);
         var session = new Session(socket: null);
         try
         {
-            var source = OpenSource(session, name, wanted: null, SubscribeTimeout);
-            return new EventSubscription(session, ownsSession: true, source, Wrap(fn), context: 0).Open();
+            var source = OpenSource(session, name, subscription: null, SubscribeTimeout);
+            return new EventSubscription(session, ownsSession: true, source, ToDelegate(callback), context: 0).Open();
         }
         catch
         {
@@ -53,64 +55,67 @@ internal static unsafe class EventExports
     });
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_unsubscribe")]
-    public static int Unsubscribe(int ed) => DraftDo(() => Handles.Remove<EventSubscription>(ed).Unsubscribe());
+    public static int Unsubscribe(int eventDescriptor) =>
+        RunDraftApi(() => Handles.Remove<EventSubscription>(eventDescriptor).Unsubscribe());
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_get_fd")]
-    public static int GetFd(int ed) => DraftCall(() => Handles.Get<EventSubscription>(ed).Fd);
+    public static int GetFd(int eventDescriptor) =>
+        CallDraftApi(() => Handles.Get<EventSubscription>(eventDescriptor).Fd);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_handle_events")]
-    public static int HandleEvents() => DraftDo(EventLoop.Run);
+    public static int HandleEvents() => RunDraftApi(EventLoop.Run);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_get_event")]
-    public static nint GetEvent(int ed, int timeout)
+    public static nint GetEvent(int eventDescriptor, int timeout)
     {
         nint next = 0;
-        DraftDo(() => next = Handles.Get<EventSubscription>(ed).Get(Math.Max(timeout, -1)));
+        RunDraftApi(() => next = Handles.Get<EventSubscription>(eventDescriptor).GetNextEvent(Math.Max(timeout, -1)));
         return next;
     }
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_event_done")]
-    public static int EventDone(nint given) => Posix.Do(() => EventSubscription.Complete(given));
+    public static int EventDone(nint eventPointer) => Posix.Run(() => EventSubscription.Complete(eventPointer));
 
     [UnmanagedCallersOnly(EntryPoint = "oc_ev_get_version")]
-    public static int GetVersion(int* ver) => Posix.Do(() =>
+    public static int GetVersion(int* version) => Posix.Run(() =>
     {
-        Arguments.Require(ver);
+        Arguments.RequireNotNull(version);
         // The major and minor version of the draft API.
-        ver[0] = 0;
-        ver[1] = 4;
+        version[0] = 0;
+        version[1] = 4;
     });
 
-    private static IEventSource OpenSource(Session session, string topic, Subscription? wanted, TimeSpan timeout)
+    private static IEventSource OpenSource(Session session, string topic, Subscription? subscription, TimeSpan timeout)
     {
         if (topic == MembershipSource.Name)
         {
-            ServiceArguments.Check(wanted is null, "the membership topic takes no filter");
-            if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+            ServiceArguments.Check(subscription is null, "the membership topic takes no filter");
+            if (session.Ended.IsCancellationRequested) throw session.CreateEndedError();
             return new MembershipSource(session);
         }
 
-        var named = session.Cluster.Topic(topic);
-        var reading = session.Wait(stop => named.BeginAsync(wanted ?? new(), stop), timeout);
+        var clusterTopic = session.Cluster.Topic(topic);
+        var reading = session.Wait(stop => clusterTopic.SubscribeAsync(subscription ?? new(), stop), timeout);
         return new TopicSource(reading);
     }
 
-    private static Action<nint>? Wrap(delegate* unmanaged<nint, void> fn) => fn is null ? null : given => fn(given);
+    private static Action<nint>? ToDelegate(delegate* unmanaged<nint, void> callback) =>
+        callback is null ? null : eventPointer => callback(eventPointer);
 
     /// <summary>Runs a call of the OCF draft API, which reports EBADF as EINVAL and EACCES as EPERM.</summary>
-    private static int DraftCall(Func<int> call) => Posix.Call(() =>
+    private static int CallDraftApi(Func<int> call) => Posix.Call(() =>
     {
         try
         {
             return call();
         }
-        catch (Exception fault) when (Posix.Report(fault) is (Errno.EBADF or Errno.EACCES) and var errno)
+        catch (Exception fault) when (Posix.RecordError(fault) is (Errno.EBADF or Errno.EACCES) and var errno)
         {
             throw new ErrnoException(errno == Errno.EBADF ? Errno.EINVAL : Errno.EPERM, fault.Message);
         }
     });
 
-    private static int DraftDo(Action call) => DraftCall(() =>
+    private static int RunDraftApi(Action call) => CallDraftApi(() =>
     {
         call();
         return 0;

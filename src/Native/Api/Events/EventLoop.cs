@@ -30,13 +30,13 @@ internal static class EventLoop
         }
     }
 
-    public static void Post(Action callback) => Current()?.Post(callback);
+    public static void Post(Action callback) => GetMailbox()?.Post(callback);
 
     public static void Run()
     {
-        if (Current() is null)
+        if (GetMailbox() is null)
             throw new ErrnoException(Errno.ENOENT, "no subscription has a callback; use oc_ev_get_event");
-        while (Current() is { } mailbox)
+        while (GetMailbox() is { } mailbox)
             try
             {
                 mailbox.Dispatch(Timeout.Infinite);
@@ -47,7 +47,7 @@ internal static class EventLoop
             }
     }
 
-    private static Mailbox? Current()
+    private static Mailbox? GetMailbox()
     {
         lock (Gate) return _mailbox;
     }

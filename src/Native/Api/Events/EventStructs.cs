@@ -13,28 +13,28 @@ internal readonly record struct CEvent(
     int Priority, nint Data)
 {
     /// <summary>Allocates the struct with the event's data right behind it, and returns its address.</summary>
-    public static unsafe nint Write(TopicEvent given, int descriptor, nint context, Arena arena)
+    public static unsafe nint Write(TopicEvent topicEvent, int descriptor, nint context, Arena arena)
     {
-        byte[] message = [.. new byte[sizeof(CEvent)], .. given.Data.Span];
+        byte[] message = [.. new byte[sizeof(CEvent)], .. topicEvent.Data.Span];
         var header = (CEvent*)arena.Copy<byte>(message);
         *header = unchecked(new CEvent(
             Size: message.Length,
             Offset: sizeof(CEvent),
-            ShortId: (int)given.Id,
-            ShortReference: (int)given.Reference,
-            ShortNumber: (int)given.Number,
-            Topic: (nint)arena.Text(given.Topic),
-            Id: given.Id,
-            Reference: given.Reference,
-            Number: given.Number,
-            Missed: given.Missed,
-            Time: given.At?.ToUnixTimeSeconds() ?? 0,
-            Subject: (nint)arena.Text(given.Subject),
-            Publisher: (nint)arena.Text(given.Publisher),
-            Node: (nint)arena.Text(given.Node),
+            ShortId: (int)topicEvent.Id,
+            ShortReference: (int)topicEvent.Reference,
+            ShortNumber: (int)topicEvent.Number,
+            Topic: (nint)arena.CopyText(topicEvent.Topic),
+            Id: topicEvent.Id,
+            Reference: topicEvent.Reference,
+            Number: topicEvent.Number,
+            Missed: topicEvent.Missed,
+            Time: topicEvent.At?.ToUnixTimeSeconds() ?? 0,
+            Subject: (nint)arena.CopyText(topicEvent.Subject),
+            Publisher: (nint)arena.CopyText(topicEvent.Publisher),
+            Node: (nint)arena.CopyText(topicEvent.Node),
             Context: context,
             Descriptor: descriptor,
-            Priority: given.Priority,
+            Priority: topicEvent.Priority,
             Data: (nint)(header + 1)));
         return (nint)header;
     }
@@ -44,10 +44,10 @@ internal readonly record struct CEvent(
 internal readonly record struct CEventProperties(
     nuint Size, nint Subject, nint Publisher, ulong Reference, int Priority, int RetentionSeconds)
 {
-    public unsafe NewEvent ApplyTo(NewEvent plain) => plain with
+    public unsafe NewEvent ApplyTo(NewEvent newEvent) => newEvent with
     {
-        Subject = OptionalText((byte*)Subject, "subject") ?? "",
-        Publisher = OptionalText((byte*)Publisher, "publisher") ?? plain.Publisher,
+        Subject = ReadOptionalText((byte*)Subject, "subject") ?? "",
+        Publisher = ReadOptionalText((byte*)Publisher, "publisher") ?? newEvent.Publisher,
         Reference = Reference,
         Priority = Priority,
         Retention = RetentionSeconds == 0 ? null : TimeSpan.FromSeconds(RetentionSeconds),
@@ -57,10 +57,10 @@ internal readonly record struct CEventProperties(
 /// <summary><c>struct ocf_event_filter</c></summary>
 internal readonly record struct CEventFilter(nuint Size, nint Subjects, nint Cursor, ulong First)
 {
-    public unsafe Subscription Read() => new()
+    public unsafe Subscription ToSubscription() => new()
     {
-        Subjects = Texts((byte**)Subjects, ReadEvents.MaxSubjects, "subjects"),
-        Cursor = OptionalText((byte*)Cursor, "cursor") ?? "",
+        Subjects = ReadTextArray((byte**)Subjects, ReadEvents.MaxSubjects, "subjects"),
+        Cursor = ReadOptionalText((byte*)Cursor, "cursor") ?? "",
         After = First == 0 ? null : First - 1,
     };
 }

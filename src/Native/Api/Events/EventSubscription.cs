@@ -16,26 +16,26 @@ internal sealed class EventSubscription(
     private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Outstanding = [];
 
     private readonly Mailbox _pending = new();
-    private readonly Lock _delivering = new();
+    private readonly Lock _deliveryLock = new();
 
     // The event being delivered. One field is enough, because the next event is posted only when this one is done.
-    private nint _taken;
+    private nint _currentEvent;
 
     public IEventSource Source => source;
 
     public int Fd => _pending.Fd;
 
     /// <summary>Frees an event that the client has marked as done, which lets the next one be delivered.</summary>
-    public static void Complete(nint given)
+    public static void Complete(nint eventPointer)
     {
-        var isOutstanding = Outstanding.TryRemove(given, out var held);
+        var isOutstanding = Outstanding.TryRemove(eventPointer, out var outstanding);
         ServiceArguments.Check(isOutstanding, "this is no event, or it is already done");
-        held.Memory.Dispose();
-        held.Done.SetResult();
+        outstanding.Memory.Dispose();
+        outstanding.Done.SetResult();
     }
 
-    public nint Get(int milliseconds) => callback is null
-        ? Take(milliseconds)
+    public nint GetNextEvent(int milliseconds) => callback is null
+        ? DequeueEvent(milliseconds)
         : throw new ErrnoException(Errno.EEXIST, "this subscription has a callback; use oc_ev_handle_events");
 
     /// <summary>
@@ -44,7 +44,7 @@ internal sealed class EventSubscription(
     /// </summary>
     public void Unsubscribe()
     {
-        lock (_delivering) Close();
+        lock (_deliveryLock) Close();
     }
 
     protected override void OnOpened()
@@ -58,13 +58,13 @@ internal sealed class EventSubscription(
         {
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _pending.Post(() => PrepareEvent(next, done));
-            Notify();
+            ScheduleCallback();
             await done.Task.WaitAsync(Stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!done.Task.IsCompleted) return;
             // Advance the cursor past a completed event, even if the client unsubscribes right afterwards.
-            using var limit = new CancellationTokenSource();
-            using var closing = Stopped.Register(() => limit.CancelAfter(Session.CloseTimeout));
-            await Source.AcknowledgeAsync(next, limit.Token);
+            using var acknowledgeTimeout = new CancellationTokenSource();
+            using var closing = Stopped.Register(() => acknowledgeTimeout.CancelAfter(Session.CloseTimeout));
+            await Source.AcknowledgeAsync(next, acknowledgeTimeout.Token);
             Stopped.ThrowIfCancellationRequested();
         }
     }
@@ -72,7 +72,7 @@ internal sealed class EventSubscription(
     protected override void OnLost(Exception fault)
     {
         _pending.Fail(fault);
-        Notify();
+        ScheduleCallback();
     }
 
     protected override void OnClosed()
@@ -83,26 +83,26 @@ internal sealed class EventSubscription(
     }
 
     /// <summary>Waits for the next event, and returns the address of its C struct.</summary>
-    private nint Take(int milliseconds) => _pending.Dispatch(milliseconds, atMost: 1) > 0
-        ? _taken
+    private nint DequeueEvent(int milliseconds) => _pending.Dispatch(milliseconds, maxCallbacks: 1) > 0
+        ? _currentEvent
         : throw new TimeoutException($"no event within {milliseconds} ms");
 
     private void PrepareEvent(TopicEvent next, TaskCompletionSource done)
     {
         var arena = new Arena();
-        _taken = CEvent.Write(next, Id, context, arena);
-        Outstanding[_taken] = (arena, done);
+        _currentEvent = CEvent.Write(next, Id, context, arena);
+        Outstanding[_currentEvent] = (arena, done);
     }
 
     /// <summary>Has the event loop pass the pending event to the subscription's callback, if it has one.</summary>
-    private void Notify()
+    private void ScheduleCallback()
     {
         if (callback is null) return;
         var deliver = WhileOpen(() =>
         {
             try
             {
-                callback(Take(0));
+                callback(DequeueEvent(0));
             }
             catch
             {
@@ -112,7 +112,7 @@ internal sealed class EventSubscription(
         });
         EventLoop.Post(() =>
         {
-            lock (_delivering) deliver();
+            lock (_deliveryLock) deliver();
         });
     }
 }

@@ -8,5 +8,5 @@ internal interface IEventSource
     IAsyncEnumerable<TopicEvent> ReadAsync(CancellationToken cancellation);
 
     /// <summary>Advances the subscription's cursor, if it has one, past an event that the client has handled.</summary>
-    Task AcknowledgeAsync(TopicEvent done, CancellationToken cancellation) => Task.CompletedTask;
+    Task AcknowledgeAsync(TopicEvent handledEvent, CancellationToken cancellation) => Task.CompletedTask;
 }

@@ -13,7 +13,7 @@ internal sealed class MembershipSource(Session session) : IEventSource
     public MembershipTopic Topic { get; } = new(session);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_request_events")]
-    public static int Request(MembershipDetail detail, int token) => DraftMembershipExports.WithNode(() =>
+    public static int Request(MembershipDetail detail, int token) => DraftMembershipExports.CallNode(() =>
     {
         ServiceArguments.Check(
             detail is >= MembershipDetail.None and <= MembershipDetail.Incremental, $"{detail} is no etype");

@@ -12,6 +12,6 @@ internal sealed class TopicSource(TopicReading reading) : IEventSource
             yield return next;
     }
 
-    public Task AcknowledgeAsync(TopicEvent done, CancellationToken cancellation) =>
-        reading.Acknowledge(done, cancellation);
+    public Task AcknowledgeAsync(TopicEvent handledEvent, CancellationToken cancellation) =>
+        reading.Acknowledge(handledEvent, cancellation);
 }

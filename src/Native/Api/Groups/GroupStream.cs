@@ -13,19 +13,19 @@ internal readonly record struct GroupJoinOptions(nuint Size, uint Flags, nint On
 internal sealed class GroupStream(Session session, string name, GroupJoinOptions options, nint context)
     : CallbackStream(session), IGroupListener
 {
-    public const uint PrimaryOnly = 1;
+    public const uint PrimaryOnlyFlag = 1;
 
     private Func<byte[], GroupSend, CancellationToken, Task> _send =
         (_, _, _) => throw new ErrnoException(Errno.EBADF, "the group is not joined yet");
 
-    public void Send(byte[] content, GroupSend how, TimeSpan timeout)
+    public void Send(byte[] content, GroupSend delivery, TimeSpan timeout)
     {
-        Guard(() => Session.Wait(SendAsync, timeout, "the group to accept the message"));
+        RunGuarded(() => Session.Wait(SendAsync, timeout, "the group to accept the message"));
 
         // Session.Wait needs a task with a result, which is ignored here.
-        async Task<bool> SendAsync(CancellationToken limit)
+        async Task<bool> SendAsync(CancellationToken cancellation)
         {
-            await _send(content, how, limit);
+            await _send(content, delivery, cancellation);
             return true;
         }
     }
@@ -37,12 +37,12 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
         {
             if (options.OnMembers == 0) return;
             using var arena = new Arena();
-            var change = arena.Copy([Sorted(members), Sorted(joined), Sorted(left)]);
+            var change = arena.Copy([ToSortedArray(members), ToSortedArray(joined), ToSortedArray(left)]);
             var callback = (delegate* unmanaged<int, void*, nint, void>)options.OnMembers;
             callback(Id, change, context);
 
-            CountedArray Sorted(GroupPeer[] peers) =>
-                arena.Counted([.. peers.OrderBy(peer => (peer.Node, peer.Pid, peer.Instance))]);
+            CountedArray ToSortedArray(GroupPeer[] peers) =>
+                arena.CopyWithCount([.. peers.OrderBy(peer => (peer.Node, peer.Pid, peer.Instance))]);
         });
 
     public unsafe void OnMessage(GroupPeer sender, ReadOnlyMemory<byte> content)
@@ -57,7 +57,7 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
     }
 
     protected override Task RunAsync(CancellationToken cancellation) =>
-        Session.Stack.RunMemberAsync(name, (options.Flags & PrimaryOnly) != 0, this, cancellation);
+        Session.Stack.RunMemberAsync(name, (options.Flags & PrimaryOnlyFlag) != 0, this, cancellation);
 
     protected override unsafe void OnEnd(Errno error)
     {

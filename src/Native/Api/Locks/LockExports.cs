@@ -12,13 +12,13 @@ internal static unsafe class LockExports
     public static int Open(int session, byte* lockspace, int timeout) => Posix.Call(() =>
     {
         var openSession = Handles.Get<Session>(session);
-        var spaceName = lockspace is null ? "" : Name(lockspace, LockLimits.Space);
-        return new LockspaceHandle(openSession, spaceName, Arguments.Timeout(timeout)).Id;
+        var spaceName = lockspace is null ? "" : ReadName(lockspace, LockLimits.Space);
+        return new LockspaceHandle(openSession, spaceName, Arguments.ReadTimeout(timeout)).Id;
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_close")]
     public static int Close(int lockspace) =>
-        Posix.Do(() => Handles.Get<LockspaceHandle>(lockspace).CloseAsync().GetAwaiter().GetResult());
+        Posix.Run(() => Handles.Get<LockspaceHandle>(lockspace).CloseAsync().GetAwaiter().GetResult());
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_acquire")]
     public static int Acquire(
@@ -26,47 +26,48 @@ internal static unsafe class LockExports
         Posix.Call(() =>
         {
             var space = Handles.Get<LockspaceHandle>(lockspace);
-            var copied = callbacks is null ? default : ServiceArguments.Sized(callbacks);
-            return new LockHandle(space, Name(name, LockLimits.Name), copied, context)
-                .Acquire(Mode(mode), Arguments.Timeout(timeout), IsAsync(flags));
+            var callbacksCopy = callbacks is null ? default : ServiceArguments.ReadSizedStruct(callbacks);
+            return new LockHandle(space, ReadName(name, LockLimits.Name), callbacksCopy, context)
+                .Acquire(ParseMode(mode), Arguments.ReadTimeout(timeout), IsAsync(flags));
         });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_convert")]
     public static int Convert(int handle, int mode, uint flags, int timeout, void* value, nuint length) =>
-        Posix.Do(() => Handles.Get<LockHandle>(handle)
-            .Convert(Mode(mode), Arguments.Timeout(timeout), IsAsync(flags), Value(value, length)));
+        Posix.Run(() => Handles.Get<LockHandle>(handle)
+            .Convert(ParseMode(mode), Arguments.ReadTimeout(timeout), IsAsync(flags), ReadValue(value, length)));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_cancel")]
-    public static int Cancel(int handle) => Posix.Do(() => Handles.Get<LockHandle>(handle).Cancel());
+    public static int Cancel(int handle) => Posix.Run(() => Handles.Get<LockHandle>(handle).Cancel());
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_get")]
-    public static int Get(int handle, LockInfo* info) => Posix.Do(() =>
+    public static int Get(int handle, LockInfo* info) => Posix.Run(() =>
     {
-        var grant = Handles.Get<LockHandle>(handle).Read();
+        var grant = Handles.Get<LockHandle>(handle).GetGrant();
         var value = grant.Value.Content.Bytes.Span;
         *info = new()
         {
-            Size = ServiceArguments.Sized(info).Size,
+            Size = ServiceArguments.ReadSizedStruct(info).Size,
             Token = grant.Token,
-            Mode = grant.Mode,
+            ParseMode = grant.Mode,
             IsStale = grant.Value.IsStale ? 1 : 0,
             Length = (nuint)value.Length,
         };
-        value.CopyTo(new(info->Value, LockLimits.Value));
+        value.CopyTo(new(info->ReadValue, LockLimits.Value));
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_release")]
     public static int Release(int handle, int timeout, void* value, nuint length) =>
-        Posix.Do(() => Handles.Get<LockHandle>(handle).Release(Arguments.Timeout(timeout), Value(value, length)));
+        Posix.Run(
+            () => Handles.Get<LockHandle>(handle).Release(Arguments.ReadTimeout(timeout), ReadValue(value, length)));
 
-    private static string Name(byte* name, int limit)
+    private static string ReadName(byte* name, int limit)
     {
-        var text = Arguments.Text(name);
+        var text = Arguments.ReadText(name);
         TextLimit.Check(text, limit, "the name");
         return text != "" ? text : throw new ErrnoException(Errno.EINVAL, "the name must not be empty");
     }
 
-    private static LockMode Mode(int mode) => Enum.IsDefined((LockMode)mode)
+    private static LockMode ParseMode(int mode) => Enum.IsDefined((LockMode)mode)
         ? (LockMode)mode
         : throw new ErrnoException(Errno.EINVAL, $"a mode is one of OCF_LOCK_NL to OCF_LOCK_EX, not {mode}");
 
@@ -78,17 +79,17 @@ internal static unsafe class LockExports
     }
 
     /// <summary>Copies a new value for the lock. Returns null if the caller passes none.</summary>
-    private static Payload? Value(void* value, nuint length) =>
-        value is null && length == 0 ? null : new Payload(ServiceArguments.Copy(value, length, LockLimits.Value));
+    private static Payload? ReadValue(void* value, nuint length) =>
+        value is null && length == 0 ? null : new Payload(ServiceArguments.CopyData(value, length, LockLimits.Value));
 
     /// <summary>The layout of the struct that <c>ocf_lock_get</c> fills in.</summary>
     internal struct LockInfo
     {
         public nuint Size;
         public ulong Token;
-        public LockMode Mode;
+        public LockMode ParseMode;
         public int IsStale;
         public nuint Length;
-        public fixed byte Value[LockLimits.Value];
+        public fixed byte ReadValue[LockLimits.Value];
     }
 }

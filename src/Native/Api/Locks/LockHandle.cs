@@ -28,33 +28,33 @@ internal sealed unsafe class LockHandle
 
     public int Acquire(LockMode mode, TimeSpan timeout, bool isAsync)
     {
-        var waiter = NewWaiter(isAsync);
+        var waiter = CreateWaiter(isAsync);
         lock (Gate)
         {
-            _lock.Acquire(new(fault => OnCompleted(waiter, fault)) { Mode = mode, Wait = timeout });
+            _lock.Acquire(new(fault => OnCompleted(waiter, fault)) { Mode = mode, MaxWait = timeout });
             Id = Handles.Add(this);
             _space.Add(this);
         }
 
         if (waiter is null) return Id;
-        var isAnswered = Await(waiter, timeout, giveUp: () => BeginRelease(waiter: null, value: null));
-        if (!isAnswered) throw Unanswered(Errno.ETIMEDOUT);
+        var isAnswered = WaitForResult(waiter, timeout, onUnanswered: () => BeginRelease(waiter: null, value: null));
+        if (!isAnswered) throw UnansweredError(Errno.ETIMEDOUT);
         return Id;
     }
 
     public void Convert(LockMode mode, TimeSpan timeout, bool isAsync, Payload? value)
     {
-        var waiter = NewWaiter(isAsync);
+        var waiter = CreateWaiter(isAsync);
         lock (Gate)
-            _lock.Convert(new(fault => OnCompleted(waiter, fault)) { Mode = mode, Wait = timeout, Value = value });
-        if (waiter is not null && !Await(waiter, timeout)) throw Unanswered(Errno.EINPROGRESS);
+            _lock.Convert(new(fault => OnCompleted(waiter, fault)) { Mode = mode, MaxWait = timeout, Value = value });
+        if (waiter is not null && !WaitForResult(waiter, timeout)) throw UnansweredError(Errno.EINPROGRESS);
     }
 
     public void Release(TimeSpan timeout, Payload? value)
     {
         var waiter = new TaskCompletionSource<ErrnoException?>();
         lock (Gate) BeginRelease(waiter, value);
-        if (!Await(waiter, timeout)) throw Unanswered(Errno.ETIMEDOUT);
+        if (!WaitForResult(waiter, timeout)) throw UnansweredError(Errno.ETIMEDOUT);
     }
 
     public void Cancel()
@@ -66,7 +66,7 @@ internal sealed unsafe class LockHandle
         }
     }
 
-    public LockTold Read()
+    public LockTold GetGrant()
     {
         lock (Gate)
         {
@@ -75,14 +75,15 @@ internal sealed unsafe class LockHandle
         }
     }
 
-    public void OnLost(ErrnoException failure) => Post(_callbacks.Lost, (int)failure.Errno, () =>
+    public void OnLost(ErrnoException failure) => PostCallback(_callbacks.Lost, (int)failure.Errno, () =>
     {
         if (_lock.Grant is null) return false;
-        Posix.Report(failure);
+        Posix.RecordError(failure);
         return true;
     });
 
-    private void OnBlocking(LockMode wanted) => Post(_callbacks.Blocking, (int)wanted, () => _lock.Blocks(wanted));
+    private void OnBlocking(LockMode requestedMode) =>
+        PostCallback(_callbacks.Blocking, (int)requestedMode, () => _lock.Blocks(requestedMode));
 
     /// <summary>Reports an operation's result to the blocked caller, or else by the callback 'completed'.</summary>
     private void OnCompleted(TaskCompletionSource<ErrnoException?>? waiter, ErrnoException? fault)
@@ -94,10 +95,10 @@ internal sealed unsafe class LockHandle
             return;
         }
 
-        Post(_callbacks.Completed, (int?)fault?.Errno ?? 0, () =>
+        PostCallback(_callbacks.Completed, (int?)fault?.Errno ?? 0, () =>
         {
             if (hasEnded) _space.Remove(this);
-            if (fault is not null) Posix.Report(fault);
+            if (fault is not null) Posix.RecordError(fault);
             return true;
         });
     }
@@ -115,7 +116,7 @@ internal sealed unsafe class LockHandle
     }
 
     /// <summary>Returns what a blocking call waits on, or null for an asynchronous call.</summary>
-    private TaskCompletionSource<ErrnoException?>? NewWaiter(bool isAsync)
+    private TaskCompletionSource<ErrnoException?>? CreateWaiter(bool isAsync)
     {
         if (!isAsync) return new TaskCompletionSource<ErrnoException?>();
         if (_callbacks.Completed == 0)
@@ -127,7 +128,8 @@ internal sealed unsafe class LockHandle
     /// Waits for an operation, and throws if it failed. Returns false if it timed out and the node did not even answer
     /// its withdrawal.
     /// </summary>
-    private bool Await(TaskCompletionSource<ErrnoException?> waiter, TimeSpan timeout, Action? giveUp = null)
+    private bool WaitForResult(
+        TaskCompletionSource<ErrnoException?> waiter, TimeSpan timeout, Action? onUnanswered = null)
     {
         if (!waiter.Task.Wait(timeout)) waiter.Task.Wait(LockspaceClient.AnswerTimeout);
         lock (Gate)
@@ -135,7 +137,7 @@ internal sealed unsafe class LockHandle
             // Cancelling succeeds only if no result has arrived, and keeps a later result from going to this waiter.
             if (waiter.TrySetCanceled())
             {
-                giveUp?.Invoke();
+                onUnanswered?.Invoke();
                 return false;
             }
 
@@ -148,7 +150,7 @@ internal sealed unsafe class LockHandle
     /// <param name="callback">The C function; zero for none.</param>
     /// <param name="argument">The callback's second argument.</param>
     /// <param name="prepare">Runs at dispatch, and returns false if the notification is outdated.</param>
-    private void Post(nint callback, int argument, Func<bool> prepare)
+    private void PostCallback(nint callback, int argument, Func<bool> prepare)
     {
         if (callback == 0) return;
         _space.Mailbox.Post(() =>
@@ -161,7 +163,7 @@ internal sealed unsafe class LockHandle
         });
     }
 
-    private ErrnoException Unanswered(Errno errno) =>
+    private ErrnoException UnansweredError(Errno errno) =>
         new(errno, $"'{_lock.Name}': the cluster has not answered in time; see 'ocf status'");
 }
 

@@ -8,14 +8,14 @@ namespace Ocf.Native;
 internal sealed class LockspaceHandle
 {
     private readonly HashSet<LockHandle> _locks = [];
-    private readonly CancellationTokenRegistration _ended;
-    private readonly CancellationTokenRegistration _closed;
+    private readonly CancellationTokenRegistration _onSessionEnded;
+    private readonly CancellationTokenRegistration _onSessionClosed;
 
     public LockspaceHandle(Session session, string name, TimeSpan timeout)
     {
         Mailbox = session.Mailbox;
         Client = session.Wait(
-            cancellation => OpenAsync(session, name, cancellation), timeout,
+            cancellation => OpenOrCreateAsync(session, name, cancellation), timeout,
             "the lockspace, which needs quorum and the end of any fencing; see 'ocf status'");
         Client.Failed += failure =>
         {
@@ -23,8 +23,8 @@ internal sealed class LockspaceHandle
         };
         Id = Handles.Add(this);
         // Fail the locks as soon as the session ends, or dispatch could report that end before the lost locks.
-        _ended = session.Ended.Register(() => Client.Fail(new(Errno.ENOTCONN, "the node has ended")));
-        _closed = session.Closed.Register(() => session.DelayClose(CloseAsync()));
+        _onSessionEnded = session.Ended.Register(() => Client.Fail(new(Errno.ENOTCONN, "the node has ended")));
+        _onSessionClosed = session.Closed.Register(() => session.DelayClose(CloseAsync()));
     }
 
     public int Id { get; }
@@ -46,15 +46,16 @@ internal sealed class LockspaceHandle
     public Task CloseAsync()
     {
         if (!Handles.TryRemove(Id)) return Task.CompletedTask;
-        _ended.Unregister();
-        _closed.Unregister();
+        _onSessionEnded.Unregister();
+        _onSessionClosed.Unregister();
         lock (Client.Gate)
             foreach (var each in _locks.ToArray())
                 Remove(each);
         return Client.CloseAsync();
     }
 
-    private static async Task<LockspaceClient> OpenAsync(Session session, string name, CancellationToken cancellation)
+    private static async Task<LockspaceClient> OpenOrCreateAsync(
+        Session session, string name, CancellationToken cancellation)
     {
         var connection = await session.Cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         var client = new LockspaceClient(connection, name);

@@ -7,7 +7,7 @@ namespace Ocf.Native;
 internal static unsafe class DraftMembershipExports
 {
     [UnmanagedCallersOnly(EntryPoint = "oc_cmp_node_id")]
-    public static int CompareNodes(DraftId* left, DraftId* right) => BytesOf(left).SequenceCompareTo(BytesOf(right));
+    public static int CompareNodes(DraftId* left, DraftId* right) => AsBytes(left).SequenceCompareTo(AsBytes(right));
 
     /// <summary>
     /// Orders two views by their numbers: -1, 0 or 1. Returns 2 for different views with the same number. On x86-64 the
@@ -21,12 +21,12 @@ internal static unsafe class DraftMembershipExports
     }
 
     [UnmanagedCallersOnly(EntryPoint = "oc_localnodeid")]
-    public static int LocalNode(DraftId* us, void* handle) => WithNode(() =>
+    public static int LocalNode(DraftId* localId, void* handle) => CallNode(() =>
     {
-        Arguments.Require(us);
+        Arguments.RequireNotNull(localId);
         if (handle is not null) throw new ErrnoException(Errno.EINVAL, "the cluster handle must be NULL");
         using var session = new Session(socket: null);
-        *us = DraftId.Of(MembershipExports.Read(session, Session.ConnectTimeout).Local);
+        *localId = DraftId.Create(MembershipExports.ReadCurrentView(session, Session.ConnectTimeout).Local);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_etype")]
@@ -41,9 +41,9 @@ internal static unsafe class DraftMembershipExports
     public static int Event(void* data, nuint size) => Posix.Call(() => MembershipBody.Decode(data, size).Event);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_uniqueid")]
-    public static int UniqueId(void* data, nuint size, DraftViewId* id) => Posix.Do(() =>
+    public static int UniqueId(void* data, nuint size, DraftViewId* id) => Posix.Run(() =>
     {
-        Arguments.Require(id);
+        Arguments.RequireNotNull(id);
         *id = MembershipBody.Decode(data, size).View;
     });
 
@@ -55,19 +55,20 @@ internal static unsafe class DraftMembershipExports
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_n_nodesconst")]
     public static int CountConstant(void* data, nuint size) =>
-        Posix.Call(() => Full(MembershipBody.Decode(data, size)).Constant);
+        Posix.Call(() => RequireFullDetail(MembershipBody.Decode(data, size)).Constant);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesjoined")]
-    public static DraftId* Joined(void* data, nuint size) => Nodes(data, size, _ => 0);
+    public static DraftId* Joined(void* data, nuint size) => GetNodeIds(data, size, _ => 0);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesgone")]
-    public static DraftId* Gone(void* data, nuint size) => Nodes(data, size, body => body.Joined);
+    public static DraftId* Gone(void* data, nuint size) => GetNodeIds(data, size, body => body.Joined);
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesconst")]
-    public static DraftId* Constant(void* data, nuint size) => Nodes(data, size, body => Full(body).Joined + body.Gone);
+    public static DraftId* Constant(void* data, nuint size) =>
+        GetNodeIds(data, size, body => RequireFullDetail(body).Joined + body.Gone);
 
     /// <summary>Runs a call, and reports a lost node as EL2HLT, as the OCF draft specifies.</summary>
-    public static int WithNode(Action call) => Posix.Do(() =>
+    public static int CallNode(Action call) => Posix.Run(() =>
     {
         try
         {
@@ -79,21 +80,21 @@ internal static unsafe class DraftMembershipExports
         }
     });
 
-    private static ReadOnlySpan<byte> BytesOf(DraftId* id) => new(id, id is null ? 0 : sizeof(DraftId));
+    private static ReadOnlySpan<byte> AsBytes(DraftId* id) => new(id, id is null ? 0 : sizeof(DraftId));
 
     /// <summary>
     /// Returns a pointer into the node ids that follow the event's body, or null on an error. The ids are those of the
     /// joined, gone and constant nodes, in that order.
     /// </summary>
-    private static DraftId* Nodes(void* data, nuint size, Func<MembershipBody, int> indexOf)
+    private static DraftId* GetNodeIds(void* data, nuint size, Func<MembershipBody, int> getFirstIndex)
     {
-        var index = Posix.Call(() => indexOf(MembershipBody.Decode(data, size)));
+        var index = Posix.Call(() => getFirstIndex(MembershipBody.Decode(data, size)));
         if (index < 0) return null;
         var ids = (DraftId*)((MembershipBody*)data + 1);
         return ids + index;
     }
 
-    private static MembershipBody Full(MembershipBody body) => body.Detail == MembershipDetail.Full
+    private static MembershipBody RequireFullDetail(MembershipBody body) => body.Detail == MembershipDetail.Full
         ? body
         : throw new ErrnoException(Errno.ENOSYS, "the event is incremental; request OC_FULL_MEMBERSHIP");
 }

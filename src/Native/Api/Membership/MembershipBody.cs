@@ -15,7 +15,7 @@ internal enum MembershipDetail
 [StructLayout(LayoutKind.Sequential, Pack = 1)]
 internal readonly record struct DraftId(ulong High, ulong Low)
 {
-    public static DraftId Of(uint node, ulong view = 0)
+    public static DraftId Create(uint node, ulong view = 0)
     {
         Span<byte> bytes = stackalloc byte[16];
         BinaryPrimitives.WriteUInt128BigEndian(bytes, new UInt128(view, node));
@@ -35,14 +35,14 @@ internal readonly record struct MembershipBody(
     public static byte[] Encode(ViewDelta delta, MembershipDetail detail)
     {
         var (_, view, joined, gone) = delta;
-        ViewNode[] constant = detail == MembershipDetail.Full ? [.. view.Members.Except(joined)] : [];
+        ViewNode[] unchangedNodes = detail == MembershipDetail.Full ? [.. view.Members.Except(joined)] : [];
         // A node that has left the cluster keeps the number of its last view. It is in no partition, so the unique part
         // is made from its own id.
-        var unique = view.Members is [] ? DraftId.Of(view.Local) : DraftId.Of(view.Founder, view.Number);
+        var unique = view.Members is [] ? DraftId.Create(view.Local) : DraftId.Create(view.Founder, view.Number);
         var body = new MembershipBody(
             Signature, detail, delta.Code, new(unchecked((uint)view.Number), unique),
-            (ushort)joined.Length, (ushort)gone.Length, (ushort)constant.Length);
-        var ids = joined.Concat(gone).Concat(constant).Select(node => DraftId.Of(node.Id)).ToArray();
+            (ushort)joined.Length, (ushort)gone.Length, (ushort)unchangedNodes.Length);
+        var ids = joined.Concat(gone).Concat(unchangedNodes).Select(node => DraftId.Create(node.Id)).ToArray();
         return [.. MemoryMarshal.AsBytes([body]), .. MemoryMarshal.AsBytes(ids.AsSpan())];
     }
 

@@ -14,7 +14,7 @@ internal sealed class MembershipTopic(Session session)
 
     public void Request(MembershipDetail detail)
     {
-        if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+        if (session.Ended.IsCancellationRequested) throw session.CreateEndedError();
         _requests.Writer.TryWrite(detail);
     }
 
@@ -24,30 +24,30 @@ internal sealed class MembershipTopic(Session session)
     public async IAsyncEnumerable<(ulong Sequence, byte[] Body)> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation)
     {
-        using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        await using var views = session.Stack.WatchAsync(done.Token).GetAsyncEnumerator(done.Token);
+        using var stopReading = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        await using var views = session.Stack.WatchAsync(stopReading.Token).GetAsyncEnumerator(stopReading.Token);
         await views.MoveNextAsync();
         var history = new ViewHistory();
         var view = views.Current;
         var detail = MembershipDetail.None;
         var sequence = 0UL;
-        var change = views.MoveNextAsync().AsTask();
-        var request = _requests.Reader.ReadAsync(done.Token).AsTask();
+        var nextView = views.MoveNextAsync().AsTask();
+        var nextRequest = _requests.Reader.ReadAsync(stopReading.Token).AsTask();
         try
         {
             while (true)
             {
-                var firstCompleted = await Task.WhenAny(request, change);
-                var isRequest = firstCompleted == request;
+                var firstCompleted = await Task.WhenAny(nextRequest, nextView);
+                var isRequest = firstCompleted == nextRequest;
                 if (isRequest)
                 {
-                    detail = await request;
-                    request = _requests.Reader.ReadAsync(done.Token).AsTask();
+                    detail = await nextRequest;
+                    nextRequest = _requests.Reader.ReadAsync(stopReading.Token).AsTask();
                 }
-                else if (await change)
+                else if (await nextView)
                 {
                     view = views.Current;
-                    change = views.MoveNextAsync().AsTask();
+                    nextView = views.MoveNextAsync().AsTask();
                 }
                 else
                 {
@@ -65,8 +65,8 @@ internal sealed class MembershipTopic(Session session)
         finally
         {
             // End the pending MoveNextAsync first, because an enumerator cannot be disposed during one.
-            done.Cancel();
-            await ((Task)change).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            stopReading.Cancel();
+            await ((Task)nextView).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -7,29 +7,30 @@ internal static unsafe class SessionQuorumExports
 {
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_get")]
     public static int Get(int session, int timeout) =>
-        Posix.Call(() => First(Handles.Get<Session>(session), timeout, _ => true) ? 1 : 0);
+        Posix.Call(() => WaitForQuorumState(Handles.Get<Session>(session), timeout, _ => true) ? 1 : 0);
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_wait")]
     public static int Wait(int session, int timeout) =>
-        Posix.Do(() => First(Handles.Get<Session>(session), timeout, isQuorate => isQuorate, "quorum"));
+        Posix.Run(() => WaitForQuorumState(Handles.Get<Session>(session), timeout, isQuorate => isQuorate, "quorum"));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_watch")]
     public static int Watch(
         int session, int timeout, delegate* unmanaged<int, Errno, void*, void> callback, void* context) =>
         Posix.Call(() =>
         {
-            Arguments.Require(callback);
+            Arguments.RequireNotNull(callback);
             var stream = new QuorumStream(
                 Handles.Get<Session>(session), (isQuorate, error) => callback(isQuorate ? 1 : 0, error, context));
-            return stream.Open(Arguments.Timeout(timeout));
+            return stream.Open(Arguments.ReadTimeout(timeout));
         });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_unwatch")]
-    public static int Unwatch(int watch) => Posix.Do(() => Handles.Remove<QuorumStream>(watch).Close());
+    public static int Unwatch(int watch) => Posix.Run(() => Handles.Remove<QuorumStream>(watch).Close());
 
     /// <summary>Waits for the first quorum state that satisfies <paramref name="matches"/>, and returns it.</summary>
-    private static bool First(Session session, int timeout, Func<bool, bool> matches, string? awaited = null) =>
+    private static bool WaitForQuorumState(
+        Session session, int timeout, Func<bool, bool> matches, string? awaited = null) =>
         session.Wait(
-            limit => session.Stack.WatchQuorumAsync(limit).FirstAsync(matches, limit).AsTask(),
-            Arguments.Timeout(timeout), awaited);
+            cancellation => session.Stack.WatchQuorumAsync(cancellation).FirstAsync(matches, cancellation).AsTask(),
+            Arguments.ReadTimeout(timeout), awaited);
 }

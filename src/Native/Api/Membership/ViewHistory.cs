@@ -12,16 +12,16 @@ internal sealed class ViewHistory
     private NodeView _previous = NodeView.None;
 
     // The members of the last view that had quorum, which the drafts call the primary partition.
-    private ViewNode[] _primary = [];
+    private ViewNode[] _lastQuorateMembers = [];
 
     public ViewDelta Add(NodeView view)
     {
-        var stayed = view.Members.IntersectBy(_previous.Members.Select(KeyOf), KeyOf)
+        var stayed = view.Members.IntersectBy(_previous.Members.Select(GetIdentity), GetIdentity)
             .Where(node => !view.Rejoined.Contains(node.Id)).ToArray();
-        var left = _previous.Members.ExceptBy(stayed.Select(KeyOf), KeyOf);
-        var delta = new ViewDelta(EventOf(view), view, [.. view.Members.Except(stayed)], [.. left]);
+        var left = _previous.Members.ExceptBy(stayed.Select(GetIdentity), GetIdentity);
+        var delta = new ViewDelta(ClassifyChange(view), view, [.. view.Members.Except(stayed)], [.. left]);
         _previous = view;
-        if (view.IsQuorate) _primary = view.Members;
+        if (view.IsQuorate) _lastQuorateMembers = view.Members;
         return delta;
     }
 
@@ -29,12 +29,12 @@ internal sealed class ViewHistory
     public ViewDelta Evict() =>
         Add(_previous with { IsQuorate = false, Members = [] }) with { Event = MembershipEvent.Evicted };
 
-    private static (uint, ulong) KeyOf(ViewNode node) => (node.Id, node.Incarnation);
+    private static (uint, ulong) GetIdentity(ViewNode node) => (node.Id, node.Incarnation);
 
-    private MembershipEvent EventOf(NodeView view)
+    private MembershipEvent ClassifyChange(NodeView view)
     {
         if (!view.IsQuorate) return MembershipEvent.NotPrimary;
-        var isRestored = !_previous.IsQuorate && view.Members.ToHashSet().SetEquals(_primary);
+        var isRestored = !_previous.IsQuorate && view.Members.ToHashSet().SetEquals(_lastQuorateMembers);
         return isRestored ? MembershipEvent.PrimaryRestored : MembershipEvent.NewMembership;
     }
 }

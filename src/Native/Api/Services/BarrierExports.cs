@@ -9,10 +9,11 @@ internal static unsafe class BarrierExports
     public static int Join(int handle, byte* name, CBarrierOptions* options, int timeout) => Posix.Call(() =>
     {
         var session = Handles.Get<Session>(handle);
-        var limit = Arguments.Timeout(timeout);
-        var barrier = Arguments.Text(name);
-        var rules = ServiceArguments.Sized(options).Read();
-        var joined = session.Ask(stop => session.Cluster.JoinBarrierAsync(barrier, rules, stop), limit);
+        var timeLimit = Arguments.ReadTimeout(timeout);
+        var barrierName = Arguments.ReadText(name);
+        var barrierOptions = ServiceArguments.ReadSizedStruct(options).ToBarrierOptions();
+        var joined =
+            session.CallService(stop => session.Cluster.JoinBarrierAsync(barrierName, barrierOptions, stop), timeLimit);
         return new BarrierHandle(session, joined).Open();
     });
 
@@ -20,12 +21,12 @@ internal static unsafe class BarrierExports
     public static int Wait(int barrier, byte* text, CBarrierPass** pass, int timeout) => Posix.Call(() =>
     {
         var passed = Handles.Get<BarrierHandle>(barrier)
-            .Enter(ServiceArguments.OptionalText(text) ?? "", Arguments.Timeout(timeout));
-        if (pass is not null) *pass = Results.Give<CBarrierPass>(arena => [CBarrierPass.Of(passed, arena)]);
+            .Enter(ServiceArguments.ReadOptionalText(text) ?? "", Arguments.ReadTimeout(timeout));
+        if (pass is not null) *pass = Results.Allocate<CBarrierPass>(arena => [CBarrierPass.Create(passed, arena)]);
         // As with pthread_barrier_wait, one party of each pass gets a different result.
         return passed.IsSerial ? 1 : 0;
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_barrier_leave")]
-    public static int Leave(int barrier) => Posix.Do(() => Handles.Remove<BarrierHandle>(barrier).Close());
+    public static int Leave(int barrier) => Posix.Run(() => Handles.Remove<BarrierHandle>(barrier).Close());
 }

@@ -11,11 +11,12 @@ internal sealed class BarrierHandle(Session session, ClusterBarrier barrier) : S
     {
         try
         {
-            return Guard(() => Session.Ask(stop => barrier.EnterAsync(text, stop), timeout, "the barrier's parties"));
+            return RunGuarded(
+                () => Session.CallService(stop => barrier.EnterAsync(text, stop), timeout, "the barrier's parties"));
         }
         catch (ErrnoException fault) when (fault.Errno is Errno.EPIPE or Errno.ECONNRESET)
         {
-            Lose(fault);
+            MarkLost(fault);
             throw;
         }
     }
@@ -23,7 +24,7 @@ internal sealed class BarrierHandle(Session session, ClusterBarrier barrier) : S
     protected override async Task HoldAsync()
     {
         // Disposing the barrier leaves it, which happens once the handle is stopped.
-        await using var leaving = barrier;
+        await using var membership = barrier;
         await Task.Delay(Timeout.Infinite, Stopped);
     }
 }

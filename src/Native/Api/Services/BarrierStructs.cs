@@ -11,31 +11,31 @@ internal readonly record struct CBarrierOptions(
 {
     private const int Break = 0, Fence = 1;
 
-    public unsafe BarrierOptions Read()
+    public unsafe BarrierOptions ToBarrierOptions()
     {
-        var late = TimeSpan.FromMilliseconds(LateAfter);
+        var lateAfter = TimeSpan.FromMilliseconds(LateAfter);
         Check(Enum.IsDefined(OnLoss), $"on_loss is one of OCF_BARRIER_LOSS_*, not {OnLoss}");
         Check(OnLate is Break or Fence, $"on_late is one of OCF_BARRIER_LATE_*, not {OnLate}");
-        Check(LateAfter >= 0 && late <= SessionLimits.Timeout, "late_after is from 1 ms to a day, or 0 for never");
+        Check(LateAfter >= 0 && lateAfter <= SessionLimits.Timeout, "late_after is from 1 ms to a day, or 0 for never");
         Check(OnLate != Fence || LateAfter > 0, "OCF_BARRIER_LATE_FENCE needs late_after");
         var options = new BarrierOptions
         {
-            Nodes = Texts((byte**)Nodes, NodeSet.Capacity, "nodes"),
+            Nodes = ReadTextArray((byte**)Nodes, NodeSet.Capacity, "nodes"),
             Parties = Parties == 0 ? null : Parties,
             OnLoss = OnLoss,
         };
         var action = OnLate == Fence ? BarrierTimeout.Fence : BarrierTimeout.Break;
-        return LateAfter == 0 ? options : options with { Timeout = late, OnTimeout = action };
+        return LateAfter == 0 ? options : options with { Timeout = lateAfter, OnTimeout = action };
     }
 }
 
 /// <summary><c>struct ocf_barrier_pass</c></summary>
 internal readonly record struct CBarrierPass(ulong Generation, nint Parties, nint PartyCount)
 {
-    public static unsafe CBarrierPass Of(BarrierPass pass, Arena arena)
+    public static unsafe CBarrierPass Create(BarrierPass pass, Arena arena)
     {
         var parties = pass.Parties.Select(
-            party => new Party(party.Id, (nint)arena.Text(party.Node), (nint)arena.Text(party.Text)));
+            party => new Party(party.Id, (nint)arena.CopyText(party.Node), (nint)arena.CopyText(party.Text)));
         return new(pass.Generation, (nint)arena.Copy<Party>([.. parties]), pass.Parties.Count);
     }
 

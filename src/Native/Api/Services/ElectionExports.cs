@@ -12,34 +12,35 @@ internal static unsafe class ElectionExports
     public static int Join(int handle, byte* name, CElectionOptions* options, nint context) => Posix.Call(() =>
     {
         var session = Handles.Get<Session>(handle);
-        var election = Arguments.Text(name);
-        var given = Sized(options);
-        var text = OptionalText(given.Text, "text") ?? "";
+        var election = Arguments.ReadText(name);
+        var nativeOptions = ReadSizedStruct(options);
+        var text = ReadOptionalText(nativeOptions.Text, "text") ?? "";
         // Validate here, because the .NET client would report these errors only later, in the background.
         Check(election != "", "an election needs a name");
         TextLimit.Check(election, StateLimits.Key - "elections/".Length, "the name of an election");
         TextLimit.Check(text, StateLimits.Value, "the text of a leader");
-        Check(given.Lease is 0 or (>= 100 and <= 3_600_000), "a lease is from 100 ms to an hour, or 0 for none");
-        Arguments.Require(given.Elected, "on_elected");
-        Arguments.Require(given.Lost, "on_lost");
-        if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+        Check(
+            nativeOptions.Lease is 0 or (>= 100 and <= 3_600_000), "a lease is from 100 ms to an hour, or 0 for none");
+        Arguments.RequireNotNull(nativeOptions.Elected, "on_elected");
+        Arguments.RequireNotNull(nativeOptions.Lost, "on_lost");
+        if (session.Ended.IsCancellationRequested) throw session.CreateEndedError();
         var cluster = session.Cluster;
-        return new Candidate(session, LeadAsync, given, context).Open();
+        return new Candidate(session, LeadAsync, nativeOptions, context).Open();
 
-        Task<Hold> LeadAsync(CancellationToken stop) => given.Lease == 0
+        Task<Hold> LeadAsync(CancellationToken stop) => nativeOptions.Lease == 0
             ? cluster.LeadAsync(election, text, stop)
-            : cluster.LeadAsync(election, TimeSpan.FromMilliseconds(given.Lease), text, stop);
+            : cluster.LeadAsync(election, TimeSpan.FromMilliseconds(nativeOptions.Lease), text, stop);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_election_token")]
-    public static int Token(int election, ulong* token) => Posix.Do(() =>
+    public static int Token(int election, ulong* token) => Posix.Run(() =>
     {
-        Arguments.Require(token);
+        Arguments.RequireNotNull(token);
         *token = Handles.Get<Candidate>(election).GetToken();
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_election_leave")]
-    public static int Leave(int election) => Posix.Do(() => Handles.Remove<Candidate>(election).Close());
+    public static int Leave(int election) => Posix.Run(() => Handles.Remove<Candidate>(election).Close());
 }
 
 /// <summary><c>struct ocf_election_options</c></summary>

@@ -8,15 +8,15 @@ namespace Ocf.Native;
 internal readonly record struct CStateEntry(
     nint Key, nint Value, nint Length, ulong Revision, ulong Created, nint Holder, StateType Type)
 {
-    public static CStateEntry[] Of(IEnumerable<Entry> entries, Arena arena) =>
-        [.. entries.Select(entry => Of(entry, arena))];
+    public static CStateEntry[] Create(IEnumerable<Entry> entries, Arena arena) =>
+        [.. entries.Select(entry => Create(entry, arena))];
 
-    private static unsafe CStateEntry Of(Entry entry, Arena arena)
+    private static unsafe CStateEntry Create(Entry entry, Arena arena)
     {
         var value = entry.Bytes ?? Encoding.UTF8.GetBytes(entry.Value);
         return new(
-            (nint)arena.Text(entry.Key), (nint)arena.Copy<byte>(value), value.Length, entry.Revision, entry.Created,
-            (nint)arena.Text(entry.Holder), entry.Type);
+            (nint)arena.CopyText(entry.Key), (nint)arena.Copy<byte>(value), value.Length, entry.Revision, entry.Created,
+            (nint)arena.CopyText(entry.Holder), entry.Type);
     }
 }
 
@@ -24,11 +24,11 @@ internal readonly record struct CStateEntry(
 internal readonly record struct CStateUpdate(
     ulong Revision, nint Entries, nint EntryCount, nint Deleted, nint DeletedCount, int IsSnapshot)
 {
-    public static unsafe CStateUpdate Of(StateUpdate update, Arena arena) => new(
+    public static unsafe CStateUpdate Create(StateUpdate update, Arena arena) => new(
         Revision: update.Revision,
-        Entries: (nint)arena.Copy<CStateEntry>(CStateEntry.Of(update.Entries, arena)),
+        Entries: (nint)arena.Copy<CStateEntry>(CStateEntry.Create(update.Entries, arena)),
         EntryCount: update.Entries.Count,
-        Deleted: (nint)arena.Copy<nint>([.. update.Removed.Select(key => (nint)arena.Text(key))]),
+        Deleted: (nint)arena.Copy<nint>([.. update.Removed.Select(key => (nint)arena.CopyText(key))]),
         DeletedCount: update.Removed.Count,
         IsSnapshot: update.IsWhole ? 1 : 0);
 }

@@ -20,7 +20,7 @@ internal sealed class StateWatch(
     private unsafe void Deliver(StateUpdate update)
     {
         using var arena = new Arena();
-        var written = CStateUpdate.Of(update, arena);
-        callbacks.Changed(Id, &written, context);
+        var nativeUpdate = CStateUpdate.Create(update, arena);
+        callbacks.Changed(Id, &nativeUpdate, context);
     }
 }

@@ -11,23 +11,23 @@ namespace Ocf.Native;
 internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOptions callbacks, nint context)
     : SessionHandle(session)
 {
-    private readonly Lock _proposing = new();
+    private readonly Lock _proposalLock = new();
     private bool _hasProposal;
 
-    public void Propose(Proposal proposal, Action<Errno, VoteDecided?> done)
+    public void Propose(Proposal proposal, Action<Errno, VoteDecided?> onDone)
     {
-        lock (_proposing)
+        lock (_proposalLock)
         {
-            ThrowIfOver();
+            ThrowIfClosedOrLost();
             if (_hasProposal) throw new ErrnoException(Errno.EBUSY, "the last proposal is not done; dispatch first");
-            _ = FinishAsync(group.ProposeAsync(proposal, Stopped), done);
+            _ = AwaitDecisionAsync(group.ProposeAsync(proposal, Stopped), onDone);
             _hasProposal = true;
         }
     }
 
     public void Cast(Ballot ballot, TimeSpan timeout)
     {
-        var isAccepted = Guard(() => Session.Ask(stop => group.VoteAsync(ballot, stop), timeout));
+        var isAccepted = RunGuarded(() => Session.CallService(stop => group.VoteAsync(ballot, stop), timeout));
         if (!isAccepted)
             throw new ErrnoException(
                 Errno.ESTALE, $"phase {ballot.Phase} of proposal {ballot.Number} does not wait for this voter");
@@ -37,7 +37,7 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
 
     protected override async Task HoldAsync()
     {
-        await using var leaving = group;
+        await using var membership = group;
         try
         {
             await foreach (var answer in group.ReadAsync(Stopped))
@@ -46,7 +46,7 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
         catch (Exception fault)
         {
             // Record the loss before the group is disposed, or a call in between would fail as if the client had left.
-            Lose(await Session.ExplainAsync(fault));
+            MarkLost(await Session.TranslateErrorAsync(fault));
         }
     }
 
@@ -56,26 +56,26 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
     /// Waits for the decision on a proposal, and reports it or its refusal. Any other failure, and an expulsion, ends
     /// the handle.
     /// </summary>
-    private async Task FinishAsync(Task<VoteDecided> proposed, Action<Errno, VoteDecided?> done)
+    private async Task AwaitDecisionAsync(Task<VoteDecided> proposed, Action<Errno, VoteDecided?> onDone)
     {
         try
         {
             var decided = await proposed;
-            Finish(() => done(0, decided));
+            PostProposalResult(() => onDone(0, decided));
         }
         catch (Exception fault)
         {
-            var explained = await Session.ExplainAsync(fault);
+            var translated = await Session.TranslateErrorAsync(fault);
             if (fault is RequestRefusedException { Reason: not RefusalReason.Expelled })
-                Finish(() => done(Posix.Report(explained), null));
+                PostProposalResult(() => onDone(Posix.RecordError(translated), null));
             else
-                Lose(explained);
+                MarkLost(translated);
         }
     }
 
-    private void Finish(Action callback) => Session.Mailbox.Post(WhileOpen(() =>
+    private void PostProposalResult(Action callback) => Session.Mailbox.Post(WhileOpen(() =>
     {
-        lock (_proposing) _hasProposal = false;
+        lock (_proposalLock) _hasProposal = false;
         callback();
     }));
 

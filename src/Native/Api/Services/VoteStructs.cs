@@ -23,26 +23,26 @@ internal readonly record struct CProposal(
 {
     private const uint Majority = 1, DefaultApprove = 2, NoVote = 4;
 
-    public unsafe Proposal Read()
+    public unsafe Proposal ToProposal()
     {
         if (Flags > (Majority | DefaultApprove | NoVote))
             throw new ErrnoException(Errno.ENOTSUP, $"flags has an unknown bit: 0x{Flags:x}");
-        var isTimeoutValid = Has(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0;
+        var isTimeoutValid = HasFlag(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0;
         Check(isTimeoutValid, "a proposal has either a phase_timeout above zero, or OCF_PROPOSAL_NO_VOTE");
-        var text = OptionalText((byte*)Text, "text") ?? "";
-        TimeSpan? phaseTimeout = Has(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout);
-        var state = OptionalText((byte*)State, "state");
-        return new(text, phaseTimeout, state, Has(DefaultApprove), Has(Majority), Needed, Quorum, Expel);
+        var text = ReadOptionalText((byte*)Text, "text") ?? "";
+        TimeSpan? phaseTimeout = HasFlag(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout);
+        var state = ReadOptionalText((byte*)State, "state");
+        return new(text, phaseTimeout, state, HasFlag(DefaultApprove), HasFlag(Majority), Needed, Quorum, Expel);
     }
 
-    private bool Has(uint flag) => (Flags & flag) != 0;
+    private bool HasFlag(uint flag) => (Flags & flag) != 0;
 }
 
 /// <summary><c>struct ocf_voter</c></summary>
 internal readonly record struct CVoter(ulong Id, nint Node, nint Text, int Weight)
 {
-    public static unsafe CVoter Of(Voter voter, Arena arena) =>
-        new(voter.Id, (nint)arena.Text(voter.Node), (nint)arena.Text(voter.Text), voter.Weight);
+    public static unsafe CVoter Create(Voter voter, Arena arena) =>
+        new(voter.Id, (nint)arena.CopyText(voter.Node), (nint)arena.CopyText(voter.Text), voter.Weight);
 }
 
 /// <summary><c>struct ocf_vote_members</c></summary>
@@ -50,9 +50,9 @@ internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voter
 {
     public static unsafe CVoteMembers* Write(VotersTold response, Arena arena)
     {
-        var voters = (nint)arena.Copy<CVoter>([.. response.Voters.Select(voter => CVoter.Of(voter, arena))]);
+        var voters = (nint)arena.Copy<CVoter>([.. response.Voters.Select(voter => CVoter.Create(voter, arena))]);
         return arena.Copy<CVoteMembers>(
-            [new(response.Own, (nint)arena.Text(response.State), voters, response.Voters.Count)]);
+            [new(response.Own, (nint)arena.CopyText(response.State), voters, response.Voters.Count)]);
     }
 }
 
@@ -81,10 +81,11 @@ internal readonly unsafe record struct CVoteRound(
     private static CVoteRound* Write(VoteAsked phase, int outcome, string? state, Arena arena)
     {
         var ballots = phase.Votes.Select(
-            vote => new CBallot(CVoter.Of(vote.Voter, arena), (nint)arena.Text(vote.Message), vote.Vote, vote.Source));
-        var applicant = phase.Applicant is { } voter ? arena.Copy([CVoter.Of(voter, arena)]) : null;
+            vote => new CBallot(
+                CVoter.Create(vote.Voter, arena), (nint)arena.CopyText(vote.Message), vote.Vote, vote.Source));
+        var applicant = phase.Applicant is { } voter ? arena.Copy([CVoter.Create(voter, arena)]) : null;
         var round = new CVoteRound(
-            phase.Number, phase.Phase, outcome, (nint)arena.Text(phase.Proposal.Text), (nint)arena.Text(state),
+            phase.Number, phase.Phase, outcome, (nint)arena.CopyText(phase.Proposal.Text), (nint)arena.CopyText(state),
             phase.Proposal.Expel, (nint)applicant, (nint)arena.Copy<CBallot>([.. ballots]), phase.Votes.Count);
         return arena.Copy([round]);
     }

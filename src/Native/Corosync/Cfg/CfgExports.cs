@@ -15,30 +15,30 @@ internal static unsafe class CfgExports
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_local_get")]
     public static CsError GetLocal(long handle, uint* node) =>
-        Calls.Get(handle, node, open => NodeList.IdOf(open.ReadNodes().Self.Number));
+        Calls.Get(handle, node, cfg => NodeList.ToCorosyncId(cfg.ReadNodes().Self.Number));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_get_node_addrs")]
-    public static CsError GetAddresses(long handle, uint node, nuint room, int* count, CfgAddress* addresses) =>
-        Calls.Get(handle, count, open =>
+    public static CsError GetAddresses(long handle, uint node, nuint maxAddresses, int* count, CfgAddress* addresses) =>
+        Calls.Get(handle, count, cfg =>
         {
-            Arguments.Require(addresses);
-            var found = open.GetAddresses(node).Take(int.CreateSaturating(room)).ToArray();
+            Arguments.RequireNotNull(addresses);
+            var found = cfg.GetAddresses(node).Take(int.CreateSaturating(maxAddresses)).ToArray();
             found.CopyTo(new Span<CfgAddress>(addresses, found.Length));
             return found.Length;
         });
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_node_status_get")]
     public static CsError GetStatus(long handle, uint node, int version, CfgNodeStatus* status) =>
-        Calls.Get(handle, status, open => open.GetStatus(node, version));
+        Calls.Get(handle, status, cfg => cfg.GetStatus(node, version));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_trackstart")]
-    public static CsError StartTracking(long handle) => Calls.Do(handle, open => open.StartTracking());
+    public static CsError StartTracking(long handle) => Calls.Do(handle, cfg => cfg.StartTracking());
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_trackstop")]
-    public static CsError StopTracking(long handle) => Calls.Do(handle, open => open.StopTracking());
+    public static CsError StopTracking(long handle) => Calls.Do(handle, cfg => cfg.StopTracking());
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_replyto_shutdown")]
-    public static CsError Reply(long handle, int agrees) => Calls.Do(handle, open => open.Reply(agrees != 0));
+    public static CsError Reply(long handle, int agrees) => Calls.Do(handle, cfg => cfg.Reply(agrees != 0));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_finalize")]
     public static CsError Close(long handle) => Calls.Close(handle);
@@ -53,7 +53,7 @@ internal static unsafe class CfgExports
     public static CsError RingStatusGet() => CsError.NotSupported;
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_kill_node")]
-    public static CsError KillNode(long handle, int node) => Calls.Do(handle, open => DlmDaemon.Evict(open, node));
+    public static CsError KillNode(long handle, int node) => Calls.Do(handle, cfg => DlmDaemon.Evict(cfg, node));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_try_shutdown")]
     public static CsError TryShutdown() => CsError.NotSupported;

@@ -12,8 +12,8 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     // The flags that Corosync passes to the shutdown callback.
     private const int ShutdownRequest = 0, ShutdownRegardless = 1;
 
-    private ulong? _watch;
-    private LeaveStepTold _step = new(LeaveStep.Staying, Number: 0);
+    private ulong? _leaveWatchCall;
+    private LeaveStepTold _leaveStep = new(LeaveStep.Staying, Number: 0);
 
     /// <summary>
     /// Returns a node's addresses, to which the kernel's DLM connects. They are requested from the local node, because
@@ -22,7 +22,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     public CfgAddress[] GetAddresses(uint id)
     {
         var number = ReadNodes().Get(id).Number;
-        var found = AskAddresses(number) ?? ReadConfiguration().Nodes[number].Addresses.Select(Resolve);
+        var found = RequestAddresses(number) ?? ReadConfiguration().Nodes[number].Addresses.Select(Resolve);
         var addresses = found.Select(each => new CfgAddress(each)).ToArray();
         if (addresses.Length == 0)
             throw new CsException(CsError.NotExist, $"the host name of node {id} has not resolved");
@@ -36,11 +36,13 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         var configured = ReadConfiguration().Nodes;
         var node = nodes.Get(id);
         var peer = Ask<LivenessTold>(new GetLiveness()).Peers.FirstOrDefault(each => each.Node == node.Name);
-        var isHeard = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;
-        var status = new CfgNodeStatus { Version = version, Id = NodeList.IdOf(node.Number), IsReachable = isHeard };
+        var isReachable = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;
+        var status =
+            new CfgNodeStatus { Version = version, Id = NodeList.ToCorosyncId(node.Number), IsReachable = isReachable };
         foreach (var (ring, address) in configured[node.Number].Addresses.Index())
         {
-            var isConnected = isHeard && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down;
+            var isConnected =
+                isReachable && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down;
             var localAddress = configured[nodes.Self.Number].Addresses[ring];
             status.Links[ring] = new CfgLink(isConnected, localAddress, address);
         }
@@ -53,17 +55,17 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         var hasAnswer = false;
         lock (Gate)
         {
-            if (_watch is not null || onShutdown == 0) return;
+            if (_leaveWatchCall is not null || onShutdown == 0) return;
             // The limit is in bytes, and a character takes up to three in UTF-8.
-            var program = string.Concat(PacemakerGuard.Program.Take(WatchLeave.MaxName / 3));
-            _watch = Begin(new WatchLeave(program), response =>
+            var program = string.Concat(PacemakerGuard.ProgramName.Take(WatchLeave.MaxName / 3));
+            _leaveWatchCall = BeginCall(new WatchLeave(program), response =>
             {
-                OnStep(AnswerOf<LeaveStepTold>(response));
+                OnLeaveStep(GetAnswer<LeaveStepTold>(response));
                 hasAnswer = true;
             });
         }
 
-        Await(() => hasAnswer);
+        WaitUntil(() => hasAnswer);
     }
 
     public void StopTracking()
@@ -71,8 +73,8 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         lock (Gate)
         {
             ThrowIfFailed();
-            if (_watch is { } watch) Cancel(watch);
-            _watch = null;
+            if (_leaveWatchCall is { } watch) Cancel(watch);
+            _leaveWatchCall = null;
         }
     }
 
@@ -81,10 +83,10 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         lock (Gate)
         {
             ThrowIfFailed();
-            if (_watch is not { } watch || _step.Step is not (LeaveStep.Validate or LeaveStep.Start))
+            if (_leaveWatchCall is not { } watch || _leaveStep.Step is not (LeaveStep.Validate or LeaveStep.Start))
                 throw new CsException(CsError.NotExist, "no shutdown waits for a reply");
             // The text is the reason for a veto, and is empty if the client agrees.
-            Begin(new FinishLeaveStep(watch, _step.Number, agrees ? "" : "stop it first"), _ => { });
+            BeginCall(new FinishLeaveStep(watch, _leaveStep.Number, agrees ? "" : "stop it first"), _ => { });
         }
     }
 
@@ -92,7 +94,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     /// Asks the local node for a node's addresses. Returns null if the local node runs an earlier release. Such a node
     /// closes the connection on this request, so a separate connection is used.
     /// </summary>
-    private static IEnumerable<IPAddress>? AskAddresses(int number)
+    private static IEnumerable<IPAddress>? RequestAddresses(int number)
     {
         using var connection = new CfgHandle(0);
         try
@@ -112,14 +114,15 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     /// Handles a step of the node's leave. A client that was already asked for its consent is not notified again when
     /// the leave starts.
     /// </summary>
-    private void OnStep(LeaveStepTold response)
+    private void OnLeaveStep(LeaveStepTold response)
     {
-        var wasAsked = _step.Step == LeaveStep.Validate;
-        _step = response;
-        if (response.Step == LeaveStep.Validate) Notify(ShutdownRequest);
+        var wasAsked = _leaveStep.Step == LeaveStep.Validate;
+        _leaveStep = response;
+        if (response.Step == LeaveStep.Validate) PostShutdownCallback(ShutdownRequest);
         else if (response.Step == LeaveStep.Start && wasAsked) Reply(agrees: true);
-        else if (response.Step == LeaveStep.Start) Notify(ShutdownRegardless);
+        else if (response.Step == LeaveStep.Start) PostShutdownCallback(ShutdownRegardless);
     }
 
-    private void Notify(int kind) => Post(() => ((delegate* unmanaged<long, int, void>)onShutdown)(Id, kind));
+    private void PostShutdownCallback(int kind) =>
+        Post(() => ((delegate* unmanaged<long, int, void>)onShutdown)(Id, kind));
 }

@@ -21,20 +21,20 @@ internal static unsafe class CmapExports
     [UnmanagedCallersOnly(EntryPoint = "cmap_get")]
     public static CsError Get(long handle, byte* key, void* value, nuint* length, CmapType* type) => Cs.Do(() =>
     {
-        var entry = Handles.Get<CmapHandle>(handle).Get(Arguments.Text(key));
+        var entry = Handles.Get<CmapHandle>(handle).Get(Arguments.ReadText(key));
         if (value is not null)
         {
-            Arguments.Require(length);
+            Arguments.RequireNotNull(length);
             entry.Value.CopyTo(new Span<byte>(value, int.CreateSaturating(*length)));
         }
 
-        Describe(entry, length, type);
+        WriteLengthAndType(entry, length, type);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_string")]
-    public static CsError GetString(long handle, byte* key, nint* value) => Calls.Get(handle, value, open =>
+    public static CsError GetString(long handle, byte* key, nint* value) => Calls.Get(handle, value, cmap =>
     {
-        var text = open.Get(Arguments.Text(key), CmapType.String);
+        var text = cmap.Get(Arguments.ReadText(key), CmapType.String);
         // Use native memory, because the caller releases it with free().
         var copy = NativeMemory.Alloc((nuint)text.Length);
         text.CopyTo(new Span<byte>(copy, text.Length));
@@ -42,52 +42,62 @@ internal static unsafe class CmapExports
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_int8")]
-    public static CsError GetInt8(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetInt8(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_uint8")]
-    public static CsError GetUInt8(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.UInt8);
+    public static CsError GetUInt8(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.UInt8);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_int16")]
-    public static CsError GetInt16(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetInt16(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_uint16")]
-    public static CsError GetUInt16(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetUInt16(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_int32")]
-    public static CsError GetInt32(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetInt32(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_uint32")]
-    public static CsError GetUInt32(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.UInt32);
+    public static CsError GetUInt32(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.UInt32);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_int64")]
-    public static CsError GetInt64(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetInt64(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_uint64")]
-    public static CsError GetUInt64(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetUInt64(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_float")]
-    public static CsError GetFloat(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetFloat(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_double")]
-    public static CsError GetDouble(long handle, byte* key, void* value) => Read(handle, key, value, CmapType.Other);
+    public static CsError GetDouble(long handle, byte* key, void* value) =>
+        CopyTypedValue(handle, key, value, CmapType.Other);
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_iter_init")]
     public static CsError BeginIteration(long handle, byte* prefix, long* iteration) =>
-        Calls.Get(handle, iteration, open => open.BeginIteration(prefix is null ? "" : Arguments.Text(prefix)));
+        Calls.Get(handle, iteration, cmap => cmap.BeginIteration(prefix is null ? "" : Arguments.ReadText(prefix)));
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_iter_next")]
     public static CsError Next(long handle, long iteration, byte* key, nuint* length, CmapType* type) => Cs.Do(() =>
     {
         const int maxKeyLength = 255;
-        Arguments.Require(key);
+        Arguments.RequireNotNull(key);
         var entry = Handles.Get<CmapHandle>(handle).Next(iteration);
         Encoding.UTF8.GetBytes(entry.Key + '\0', new Span<byte>(key, maxKeyLength));
-        Describe(entry, length, type);
+        WriteLengthAndType(entry, length, type);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_iter_finalize")]
     public static CsError EndIteration(long handle, long iteration) =>
-        Calls.Do(handle, open => open.EndIteration(iteration));
+        Calls.Do(handle, cmap => cmap.EndIteration(iteration));
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_finalize")]
     public static CsError Close(long handle) => Calls.Close(handle);
@@ -156,14 +166,15 @@ internal static unsafe class CmapExports
     public static CsError TrackDelete() => CsError.NotSupported;
 
     /// <summary>Copies a key's value if it has the expected type. No key has <see cref="CmapType.Other"/>.</summary>
-    private static CsError Read(long handle, byte* key, void* value, CmapType type) => Calls.Do(handle, open =>
-    {
-        Arguments.Require(value);
-        var bytes = open.Get(Arguments.Text(key), type);
-        bytes.CopyTo(new Span<byte>(value, bytes.Length));
-    });
+    private static CsError CopyTypedValue(long handle, byte* key, void* value, CmapType type) =>
+        Calls.Do(handle, cmap =>
+        {
+            Arguments.RequireNotNull(value);
+            var bytes = cmap.Get(Arguments.ReadText(key), type);
+            bytes.CopyTo(new Span<byte>(value, bytes.Length));
+        });
 
-    private static void Describe(CmapEntry entry, nuint* length, CmapType* type)
+    private static void WriteLengthAndType(CmapEntry entry, nuint* length, CmapType* type)
     {
         if (length is not null) *length = (nuint)entry.Value.Length;
         if (type is not null) *type = entry.Type;

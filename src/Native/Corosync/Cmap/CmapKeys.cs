@@ -19,47 +19,49 @@ internal sealed record CmapEntry(string Key, CmapType Type, byte[] Value);
 internal static class CmapKeys
 {
     /// <summary>Returns the entries that come from the node's status.</summary>
-    public static IEnumerable<CmapEntry> Of(NodeList nodes)
+    public static IEnumerable<CmapEntry> CreateEntries(NodeList nodes)
     {
-        yield return Text("totem.cluster_name", nodes.Details.Cluster);
+        yield return StringEntry("totem.cluster_name", nodes.Details.Cluster);
         // Programs ask this to learn whether libvotequorum answers.
-        yield return Text("quorum.provider", "corosync_votequorum");
-        yield return Number("runtime.votequorum.this_node_id", NodeList.IdOf(nodes.Self.Number));
-        foreach (var (place, node) in nodes.All.Index())
+        yield return StringEntry("quorum.provider", "corosync_votequorum");
+        yield return UInt32Entry("runtime.votequorum.this_node_id", NodeList.ToCorosyncId(nodes.Self.Number));
+        foreach (var (position, node) in nodes.All.Index())
         {
-            var id = NodeList.IdOf(node.Number);
-            if (node == nodes.Self) yield return Number("nodelist.local_node_pos", place);
-            yield return Text($"nodelist.node.{place}.name", node.Name);
-            yield return Number($"nodelist.node.{place}.nodeid", id);
-            yield return Text($"runtime.members.{id}.status", node.IsMember ? "joined" : "left");
+            var id = NodeList.ToCorosyncId(node.Number);
+            if (node == nodes.Self) yield return UInt32Entry("nodelist.local_node_pos", position);
+            yield return StringEntry($"nodelist.node.{position}.name", node.Name);
+            yield return UInt32Entry($"nodelist.node.{position}.nodeid", id);
+            yield return StringEntry($"runtime.members.{id}.status", node.IsMember ? "joined" : "left");
         }
     }
 
     /// <summary>Returns the entries that come from the cluster file.</summary>
-    public static IEnumerable<CmapEntry> Of(ClusterConfiguration cluster, NodeList nodes)
+    public static IEnumerable<CmapEntry> CreateEntries(ClusterConfiguration cluster, NodeList nodes)
     {
-        yield return Number("runtime.config.totem.token", (long)cluster.Timing.Token.TotalMilliseconds);
-        yield return Number("runtime.config.totem.consensus", (long)cluster.Timing.Consensus.TotalMilliseconds);
+        yield return UInt32Entry("runtime.config.totem.token", (long)cluster.Timing.Token.TotalMilliseconds);
+        yield return UInt32Entry("runtime.config.totem.consensus", (long)cluster.Timing.Consensus.TotalMilliseconds);
         // dlm_controld chooses SCTP by this key. Without SCTP the kernel cannot use several addresses.
-        yield return Text("totem.rrp_mode", cluster.Nodes[nodes.Self.Number].Addresses.Count > 1 ? "passive" : "none");
-        yield return Flag("quorum.two_node", cluster.Quorum.TwoNode);
-        yield return Flag("quorum.wait_for_all", cluster.Quorum.Waits);
-        foreach (var (place, node) in cluster.MemberNodes.Select(id => cluster.Nodes[id.Index]).Index())
+        yield return StringEntry(
+            "totem.rrp_mode", cluster.Nodes[nodes.Self.Number].Addresses.Count > 1 ? "passive" : "none");
+        yield return BooleanEntry("quorum.two_node", cluster.Quorum.TwoNode);
+        yield return BooleanEntry("quorum.wait_for_all", cluster.Quorum.Waits);
+        foreach (var (position, node) in cluster.MemberNodes.Select(id => cluster.Nodes[id.Index]).Index())
         {
-            yield return Number($"nodelist.node.{place}.quorum_votes", node.Votes);
+            yield return UInt32Entry($"nodelist.node.{position}.quorum_votes", node.Votes);
             foreach (var (ring, address) in node.Addresses.Index())
             {
-                yield return Text($"nodelist.node.{place}.ring{ring}_addr", address);
-                if (node.Name == nodes.Self.Name) yield return Text($"totem.interface.{ring}.bindnetaddr", address);
+                yield return StringEntry($"nodelist.node.{position}.ring{ring}_addr", address);
+                if (node.Name == nodes.Self.Name)
+                    yield return StringEntry($"totem.interface.{ring}.bindnetaddr", address);
             }
         }
     }
 
-    private static CmapEntry Text(string key, string value) =>
+    private static CmapEntry StringEntry(string key, string value) =>
         new(key, CmapType.String, Encoding.UTF8.GetBytes(value + '\0'));
 
-    private static CmapEntry Number(string key, long value) =>
+    private static CmapEntry UInt32Entry(string key, long value) =>
         new(key, CmapType.UInt32, BitConverter.GetBytes((uint)value));
 
-    private static CmapEntry Flag(string key, bool value) => new(key, CmapType.UInt8, [Convert.ToByte(value)]);
+    private static CmapEntry BooleanEntry(string key, bool value) => new(key, CmapType.UInt8, [Convert.ToByte(value)]);
 }

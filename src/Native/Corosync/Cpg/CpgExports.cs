@@ -11,7 +11,7 @@ namespace Ocf.Native;
 internal static unsafe class CpgExports
 {
     /// <summary><c>CPG_MEMBERS_MAX</c>.</summary>
-    private const int DefaultMembers = 128;
+    private const int DefaultListCapacity = 128;
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_initialize")]
     public static CsError Initialize(long* handle, CpgFunctions* callbacks) =>
@@ -45,37 +45,37 @@ internal static unsafe class CpgExports
     public static CsError Dispatch(long handle, DispatchMode mode) => Calls.Dispatch(handle, mode);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_local_get")]
-    public static CsError GetLocal(long handle, int* node) => Calls.Get(handle, node, open => open.Rings.LocalId);
+    public static CsError GetLocal(long handle, int* node) => Calls.Get(handle, node, cpg => cpg.Rings.LocalId);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_max_atomic_msgsize_get")]
     public static CsError GetAtomicSize(long handle, int* size) => Calls.Get(handle, size, _ => GroupItem.MaxContent);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_flow_control_state_get")]
     public static CsError GetFlowControl(long handle, int* state) =>
-        Calls.Get(handle, state, open => open.IsCongested ? 1 : 0);
+        Calls.Get(handle, state, cpg => cpg.IsCongested ? 1 : 0);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_join")]
-    public static CsError Join(long handle, CpgName* group) => Calls.Do(handle, open => open.Join(CpgName.Read(group)));
+    public static CsError Join(long handle, CpgName* group) => Calls.Do(handle, cpg => cpg.Join(CpgName.Read(group)));
 
     /// <summary>The manual of CPG says that the second argument, the group, is ignored.</summary>
     [UnmanagedCallersOnly(EntryPoint = "cpg_leave")]
-    public static CsError Leave(long handle) => Calls.Do(handle, open => open.Leave());
+    public static CsError Leave(long handle) => Calls.Do(handle, cpg => cpg.Leave());
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_mcast_joined")]
     public static CsError Send(long handle, CpgGuarantee guarantee, IoVector* parts, int count) => Cs.Call(() =>
     {
-        if (count != 0) Arguments.Require(parts);
+        if (count != 0) Arguments.RequireNotNull(parts);
         return Handles.Get<CpgHandle>(handle).Send(guarantee, new(parts, count));
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_membership_get")]
     public static CsError GetMembers(long handle, CpgName* group, CpgAddress* list, int* count) =>
-        Calls.Get(handle, count, open =>
+        Calls.Get(handle, count, cpg =>
         {
-            Arguments.Require(list);
-            var members = CpgIteration.ReadMembers(open, CpgName.Read(group));
+            Arguments.RequireNotNull(list);
+            var members = CpgIteration.ReadMembers(cpg, CpgName.Read(group));
             // Corosync ignores the size of the list, so some programs do not set it.
-            var capacity = *count > 0 ? *count : DefaultMembers;
+            var capacity = *count > 0 ? *count : DefaultListCapacity;
             if (!members.AsSpan().TryCopyTo(new(list, capacity)))
                 throw new CsException(CsError.TooBig, $"the group has {members.Length} members");
             return members.Length;
@@ -83,27 +83,27 @@ internal static unsafe class CpgExports
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_zcb_alloc")]
     public static CsError Allocate(long handle, nuint size, nint* buffer) =>
-        Calls.Get(handle, buffer, open => open.Buffers.Allocate(size));
+        Calls.Get(handle, buffer, cpg => cpg.Buffers.Allocate(size));
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_zcb_free")]
-    public static CsError Free(long handle, nint buffer) => Calls.Do(handle, open => open.Buffers.Free(buffer));
+    public static CsError Free(long handle, nint buffer) => Calls.Do(handle, cpg => cpg.Buffers.Free(buffer));
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_zcb_mcast_joined")]
     public static CsError SendBuffer(long handle, CpgGuarantee guarantee, nint buffer, nuint length) => Cs.Call(() =>
     {
-        var open = Handles.Get<CpgHandle>(handle);
-        return open.Send(guarantee, [open.Buffers.Slice(buffer, length)]);
+        var cpg = Handles.Get<CpgHandle>(handle);
+        return cpg.Send(guarantee, [cpg.Buffers.Slice(buffer, length)]);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_iteration_initialize")]
     public static CsError Iterate(long handle, CpgIterationType type, CpgName* group, long* iteration) =>
-        Calls.Get(handle, iteration, open => CpgIteration.Open(open, type, group is null ? null : CpgName.Read(group)));
+        Calls.Get(handle, iteration, cpg => CpgIteration.Open(cpg, type, group is null ? null : CpgName.Read(group)));
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_iteration_next")]
     public static CsError Next(long iteration, CpgEntry* entry) => Cs.Call(() =>
     {
-        Arguments.Require(entry);
-        return Handles.Get<CpgIteration>(iteration).TryTake(out *entry) ? CsError.Ok : CsError.NoSections;
+        Arguments.RequireNotNull(entry);
+        return Handles.Get<CpgIteration>(iteration).TryGetNext(out *entry) ? CsError.Ok : CsError.NoSections;
     });
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_iteration_finalize")]
@@ -115,5 +115,5 @@ internal static unsafe class CpgExports
     public static void Flush() => CpgHandle.FlushAll();
 
     private static CsError Open(long* handle, CpgModel model, nint context) =>
-        Calls.Initialize(handle, () => new CpgHandle(model) { Context = context }, open => open.Start());
+        Calls.Initialize(handle, () => new CpgHandle(model) { Context = context }, cpg => cpg.Start());
 }

@@ -12,13 +12,13 @@ namespace Ocf.Native;
 internal sealed class CpgHandle : CorosyncHandle
 {
     // The shortest and the longest pause of the background thread.
-    private const int BusyMilliseconds = 2, IdleMilliseconds = 100;
+    private const int MinPauseMilliseconds = 2, MaxPauseMilliseconds = 100;
 
     // The handle in each joined group. A CPG address identifies a process, so a process can be in a group only once.
-    private static readonly ConcurrentDictionary<string, CpgHandle> Joined = [];
+    private static readonly ConcurrentDictionary<string, CpgHandle> HandlesByGroup = [];
 
     private readonly CpgCallbacks _callbacks;
-    private readonly ManualResetEventSlim _hasSent = new(initialState: false, spinCount: 0);
+    private readonly ManualResetEventSlim _wakePump = new(initialState: false, spinCount: 0);
     private CpgMember? _member;
 
     public CpgHandle(CpgModel model)
@@ -33,10 +33,11 @@ internal sealed class CpgHandle : CorosyncHandle
 
     public bool IsCongested => _member is { IsBacklogged: true } or { Outbox.IsFull: true };
 
-    protected override bool IsCallbackImminent => _member is { Outbox.IsDeliveryDue: true };
+    protected override bool IsCallbackImminent => _member is { Outbox.IsDeliveryExpected: true };
 
     /// <summary>The membership in a group, or null if there is none, or it or the handle has ended.</summary>
-    private CpgMember? Current => _member is { IsOver: false } member && !Ended.IsCancellationRequested ? member : null;
+    private CpgMember? ActiveMember =>
+        _member is { IsOver: false } member && !Ended.IsCancellationRequested ? member : null;
 
     /// <summary>
     /// Sends the accepted messages of all handles before the process exits. Errors are ignored, because nobody is left
@@ -44,7 +45,7 @@ internal sealed class CpgHandle : CorosyncHandle
     /// </summary>
     public static void FlushAll()
     {
-        foreach (var handle in Joined.Values) Cs.Do(handle.Flush);
+        foreach (var handle in HandlesByGroup.Values) Cs.Do(handle.Flush);
     }
 
     public void Start()
@@ -60,18 +61,18 @@ internal sealed class CpgHandle : CorosyncHandle
         lock (Gate)
         {
             ThrowIfFailed();
-            lock (Joined)
+            lock (HandlesByGroup)
             {
-                if (Current is not null || Joined.GetValueOrDefault(group)?.Current?.Group == group)
+                if (ActiveMember is not null || HandlesByGroup.GetValueOrDefault(group)?.ActiveMember?.Group == group)
                     throw new CsException(CsError.Exist, "the handle is in a group, or the process is in this one");
-                Forget();
+                UnregisterGroup();
                 member = new CpgMember(this, _callbacks, Rings, group);
                 _member = member;
-                Joined[group] = this;
+                HandlesByGroup[group] = this;
             }
         }
 
-        Await(() => member.HasJoined || member.IsOver);
+        WaitUntil(() => member.HasJoined || member.IsOver);
         if (!member.HasJoined) throw new CsException(CsError.Access, $"this process may not join '{group}'");
         new Thread(() => PumpInBackground(member)) { IsBackground = true, Name = "libcpg" }.Start();
         DlmDaemon.OnJoined(this, group);
@@ -84,18 +85,18 @@ internal sealed class CpgHandle : CorosyncHandle
         {
             member = RequireMember();
             member.IsLeaving = true;
-            member.Advance();
-            _hasSent.Set();
+            member.SendPending();
+            _wakePump.Set();
         }
 
-        Await(() => member.IsOver);
+        WaitUntil(() => member.IsOver);
     }
 
     public unsafe CsError Send(CpgGuarantee guarantee, ReadOnlySpan<IoVector> parts)
     {
         if (guarantee is < CpgGuarantee.Unordered or > CpgGuarantee.Safe) return CsError.InvalidParam;
         var length = 0L;
-        foreach (var part in parts) length += Arguments.Bytes((void*)part.Start, part.Length).Length;
+        foreach (var part in parts) length += Arguments.ReadBytes((void*)part.Start, part.Length).Length;
         if (length > SayInGroup.MaxLength) return CsError.TooBig;
         lock (Gate)
         {
@@ -104,16 +105,16 @@ internal sealed class CpgHandle : CorosyncHandle
             var outbox = RequireMember().Outbox;
             if (IsCongested) return CsError.TryAgain;
             var content = GC.AllocateUninitializedArray<byte>((int)length);
-            var end = 0;
+            var offset = 0;
             foreach (var part in parts)
             {
-                Arguments.Bytes((void*)part.Start, part.Length).CopyTo(content.AsSpan(end));
-                end += (int)part.Length;
+                Arguments.ReadBytes((void*)part.Start, part.Length).CopyTo(content.AsSpan(offset));
+                offset += (int)part.Length;
             }
 
             outbox.Add(content, guarantee == CpgGuarantee.Safe);
             ThrowIfFailed();
-            if (!_hasSent.IsSet) _hasSent.Set();
+            if (!_wakePump.IsSet) _wakePump.Set();
             return CsError.Ok;
         }
     }
@@ -130,22 +131,22 @@ internal sealed class CpgHandle : CorosyncHandle
         finally
         {
             base.Dispose();
-            Forget();
+            UnregisterGroup();
             Buffers.Dispose();
         }
     }
 
-    private void Flush() => Await(() => _member is null or { Outbox.IsEmpty: true });
+    private void Flush() => WaitUntil(() => _member is null or { Outbox.IsEmpty: true });
 
-    private void Forget()
+    private void UnregisterGroup()
     {
-        if (_member is not null) Joined.TryRemove(new(_member.Group, this));
+        if (_member is not null) HandlesByGroup.TryRemove(new(_member.Group, this));
     }
 
     private CpgMember RequireMember()
     {
         ThrowIfFailed();
-        return Current is { IsLeaving: false } member
+        return ActiveMember is { IsLeaving: false } member
             ? member
             : throw new CsException(CsError.NotExist, "the handle is in no group");
     }
@@ -156,30 +157,30 @@ internal sealed class CpgHandle : CorosyncHandle
     /// </summary>
     private void PumpInBackground(CpgMember member)
     {
-        var seen = member.Answers;
-        var pause = BusyMilliseconds;
-        while (Current == member)
+        var seenAnswerCount = member.AnswerCount;
+        var pause = MinPauseMilliseconds;
+        while (ActiveMember == member)
         {
             bool hasRead, isIdle;
             lock (Gate)
             {
-                var shouldRead = member.Answers == seen && !member.IsBacklogged;
+                var shouldRead = member.AnswerCount == seenAnswerCount && !member.IsBacklogged;
                 hasRead = shouldRead && Receive();
-                member.Advance();
-                isIdle = member.Answers == seen;
-                if (isIdle) _hasSent.Reset();
-                seen = member.Answers;
+                member.SendPending();
+                isIdle = member.AnswerCount == seenAnswerCount;
+                if (isIdle) _wakePump.Reset();
+                seenAnswerCount = member.AnswerCount;
             }
 
             if (hasRead && member.Outbox.IsEmpty) continue;
-            var hasStayedIdle = isIdle && !_hasSent.Wait(pause);
+            var hasStayedIdle = isIdle && !_wakePump.Wait(pause);
             if (hasStayedIdle)
             {
-                pause = Math.Min(2 * pause, IdleMilliseconds);
+                pause = Math.Min(2 * pause, MaxPauseMilliseconds);
             }
             else
             {
-                pause = BusyMilliseconds;
+                pause = MinPauseMilliseconds;
                 Thread.Sleep(pause);
             }
         }

@@ -21,22 +21,23 @@ internal readonly record struct CpgEntry(CpgName Group, int Node, int Process);
 internal sealed class CpgIteration : IDisposable
 {
     private readonly ConcurrentQueue<CpgEntry> _entries = [];
-    private CancellationTokenRegistration _ending;
+    private CancellationTokenRegistration _onHandleEnded;
 
     /// <summary>
-    /// Reads the group <paramref name="only"/>, or all groups if that is null, and returns the iteration's handle.
+    /// Reads the group <paramref name="groupFilter"/>, or all groups if that is null, and returns the iteration's
+    /// handle.
     /// </summary>
-    public static int Open(CorosyncHandle handle, CpgIterationType type, string? only)
+    public static int Open(CorosyncHandle handle, CpgIterationType type, string? groupFilter)
     {
-        var isValidType = only is null
+        var isValidType = groupFilter is null
             ? type is CpgIterationType.NameOnly or CpgIterationType.All
             : type == CpgIterationType.OneGroup;
         if (!isValidType)
             throw new CsException(CsError.InvalidParam, "the type is unknown, or does not fit the group");
         var iteration = new CpgIteration();
-        foreach (var group in only is null ? ReadGroups(handle) : [only])
+        foreach (var group in groupFilter is null ? ReadGroups(handle) : [groupFilter])
         {
-            if (CpgName.Of(group) is not { } name) continue;
+            if (CpgName.FromGroupName(group) is not { } name) continue;
             // An iteration over names has one entry for each group, without a member.
             CpgAddress[] members = type == CpgIterationType.NameOnly ? [default] : ReadMembers(handle, group);
             foreach (var member in members)
@@ -44,25 +45,26 @@ internal sealed class CpgIteration : IDisposable
         }
 
         var id = Handles.Add(iteration);
-        iteration._ending = handle.Ended.Register(() => Handles.TryRemove(id));
+        iteration._onHandleEnded = handle.Ended.Register(() => Handles.TryRemove(id));
         return id;
     }
 
     public static CpgAddress[] ReadMembers(CorosyncHandle handle, string group)
     {
-        using var limit = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
-        var members = GroupListing.MembersAsync(new Cluster(handle.SocketPath), group, limit.Token)
+        using var timeout = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
+        var members = GroupListing.ListMembersAsync(new Cluster(handle.SocketPath), group, timeout.Token)
             .GetAwaiter().GetResult();
-        return CpgAddress.Sorted(members.Select(member => CpgAddress.Of(member)));
+        return CpgAddress.Sorted(members.Select(member => CpgAddress.FromMember(member)));
     }
 
-    public bool TryTake(out CpgEntry entry) => _entries.TryDequeue(out entry);
+    public bool TryGetNext(out CpgEntry entry) => _entries.TryDequeue(out entry);
 
-    public void Dispose() => _ending.Dispose();
+    public void Dispose() => _onHandleEnded.Dispose();
 
     private static IEnumerable<string> ReadGroups(CorosyncHandle handle)
     {
-        using var limit = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
-        return GroupListing.NamesAsync(new Cluster(handle.SocketPath), limit.Token).GetAwaiter().GetResult().Keys;
+        using var timeout = new CancellationTokenSource(CorosyncHandle.TimeoutMilliseconds);
+        return GroupListing.ListGroupsAsync(new Cluster(handle.SocketPath), timeout.Token).GetAwaiter()
+            .GetResult().Keys;
     }
 }

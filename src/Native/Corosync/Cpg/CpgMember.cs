@@ -13,21 +13,21 @@ internal sealed class CpgMember
     /// <summary>
     /// The limit for messages that wait for a dispatch. Each counts with its length plus the overhead.
     /// </summary>
-    private const int MaxPendingBytes = 64 << 20, Overhead = 256;
+    private const int MaxPendingBytes = 64 << 20, MessageOverheadBytes = 256;
 
     private readonly CorosyncHandle _handle;
     private readonly CpgCallbacks _callbacks;
     private readonly CpgRings _rings;
     private readonly CpgName _name;
     private readonly GroupReader _reader;
-    private readonly ulong _call;
+    private readonly ulong _joinCall;
     private IReadOnlyList<GroupMember> _members = [];
     private long _pendingBytes;
-    private bool _isLeaveAsked;
+    private bool _isLeaveRequested;
 
     // During a view change, the nodes that continue into the next view. Null once the members on all other nodes have
     // been reported as gone.
-    private NodeSet? _staying;
+    private NodeSet? _survivingNodes;
     private bool _hasViewBegun;
 
     public CpgMember(CorosyncHandle handle, CpgCallbacks callbacks, CpgRings rings, string group)
@@ -36,11 +36,11 @@ internal sealed class CpgMember
         _callbacks = callbacks;
         _rings = rings;
         Group = group;
-        _name = CpgName.Of(group).GetValueOrDefault();
+        _name = CpgName.FromGroupName(group).GetValueOrDefault();
         _reader = new GroupReader(group, skipsOwn: false);
         // Ask for views too, because a long member list arrives in parts and the view marks its end.
-        _call = handle.Begin(new JoinGroup(group, Text: "", IsMember: true, WantsViews: true), OnAnswer);
-        Outbox = new CpgOutbox(handle, group, _call);
+        _joinCall = handle.BeginCall(new JoinGroup(group, Text: "", IsMember: true, WantsViews: true), OnAnswer);
+        Outbox = new CpgOutbox(handle, group, _joinCall);
     }
 
     public string Group { get; }
@@ -55,31 +55,31 @@ internal sealed class CpgMember
     public bool IsOver { get; private set; }
 
     /// <summary>The number of answers so far, by which the background thread sees whether others are reading.</summary>
-    public long Answers { get; private set; }
+    public long AnswerCount { get; private set; }
 
     public bool IsBacklogged => Volatile.Read(ref _pendingBytes) >= MaxPendingBytes;
 
     /// <summary>
     /// Sends pending messages and then a pending leave, retrying what the node was too busy to accept.
     /// </summary>
-    public void Advance()
+    public void SendPending()
     {
         Outbox.Send();
-        var shouldRequestLeave = IsLeaving && !_isLeaveAsked && !IsOver && Outbox.IsEmpty;
+        var shouldRequestLeave = IsLeaving && !_isLeaveRequested && !IsOver && Outbox.IsEmpty;
         if (!shouldRequestLeave || _reader.Own is not { } own) return;
         // Leave by expelling itself, so that it receives all messages ordered before the leave. Cancelling the call
         // would end delivery at once.
-        _isLeaveAsked = true;
-        _handle.Begin(
-            new ActInGroup(Group, _call, GroupItemKind.Expelled, own.Call, Content: default, IsPart: false),
-            response => _isLeaveAsked = response.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
+        _isLeaveRequested = true;
+        _handle.BeginCall(
+            new ActInGroup(Group, _joinCall, GroupItemKind.Expelled, own.Call, Content: default, IsPart: false),
+            response => _isLeaveRequested = response.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
     }
 
     private void OnAnswer(ClientTold response)
     {
-        Answers++;
+        AnswerCount++;
         IsOver = response.IsLast;
-        Outbox.IsDeliveryDue = false;
+        Outbox.IsDeliveryExpected = false;
         var isExpelled = response.Answer is SaidInGroup { Outcome: GroupOutcome.Expelled };
         if (HasJoined && response.IsLast && !isExpelled)
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
@@ -103,40 +103,40 @@ internal sealed class CpgMember
                     break;
             }
 
-        OrderRings(response.Answer);
+        DelayRingCallbacks(response.Answer);
     }
 
     /// <summary>
     /// Holds back the ring callback of a new view until the members lost with that view have been reported. Ocf reports
     /// the view first, but Corosync reports it last, and <c>dlm_controld</c> waits for a ring after each lost member.
     /// </summary>
-    private void OrderRings(Message? answer)
+    private void DelayRingCallbacks(Message? answer)
     {
         if (answer is GroupViewEnds ends)
         {
-            _staying = ends.Together;
+            _survivingNodes = ends.Together;
             _hasViewBegun = false;
         }
         _hasViewBegun |= answer is GroupViewBegins;
-        if (_staying is not { } staying) return;
+        if (_survivingNodes is not { } survivingNodes) return;
         var areLossesReported =
-            IsOver || (_hasViewBegun && _members.All(each => staying.Contains(each.Call.Node)));
-        if (areLossesReported) _staying = null;
-        _rings.Hold(_staying is not null);
+            IsOver || (_hasViewBegun && _members.All(each => survivingNodes.Contains(each.Call.Node)));
+        if (areLossesReported) _survivingNodes = null;
+        _rings.SetHeld(_survivingNodes is not null);
     }
 
     private void Post(GroupMembers change) => _handle.Post(() =>
     {
         DlmDaemon.OnChange(Group, change, _reader.Own);
-        _callbacks.Change(_name, change);
+        _callbacks.NotifyMembershipChange(_name, change);
     });
 
     private void Post(GroupMessage message)
     {
-        Interlocked.Add(ref _pendingBytes, Overhead + message.Content.Length);
+        Interlocked.Add(ref _pendingBytes, MessageOverheadBytes + message.Content.Length);
         _handle.Post(() =>
         {
-            Interlocked.Add(ref _pendingBytes, -Overhead - message.Content.Length);
+            Interlocked.Add(ref _pendingBytes, -MessageOverheadBytes - message.Content.Length);
             _callbacks.Deliver(_name, message);
         });
     }

@@ -10,60 +10,61 @@ namespace Ocf.Native;
 /// is in flight at a time, because a busy node could refuse one and accept the next. Messages that are added meanwhile
 /// are batched into one request.
 /// </summary>
-/// <param name="member">The number of the call that joined the group.</param>
-internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong member)
+/// <param name="joinCall">The number of the call that joined the group.</param>
+internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinCall)
 {
     private const int MaxMessages = 4096, MaxBytes = 1 << 20;
 
     /// <summary>Leaves room in a frame for the name of the group, and the length of each message.</summary>
     private const int MaxBatchBytes = ClientFrames.MaxAsk - 2048;
 
-    private readonly Queue<(byte[] Content, bool IsSafe)> _waiting = [];
-    private int _bytes;
-    private bool _isAsking;
+    private readonly Queue<(byte[] Content, bool IsSafe)> _queue = [];
+    private int _queuedBytes;
+    private bool _isRequestInFlight;
     private bool _wasRefused;
 
     // The offset of the next part, if the first message is too long to be sent in one.
     private int _offset;
 
-    public bool IsEmpty => _waiting.Count == 0;
+    public bool IsEmpty => _queue.Count == 0;
 
-    public bool IsFull => _waiting.Count >= MaxMessages || _bytes >= MaxBytes;
+    public bool IsFull => _queue.Count >= MaxMessages || _queuedBytes >= MaxBytes;
 
     /// <summary>Whether a message has just been ordered, so that the node's next answer is its delivery.</summary>
-    public bool IsDeliveryDue { get; set; }
+    public bool IsDeliveryExpected { get; set; }
 
     public void Add(byte[] content, bool isSafe)
     {
-        _waiting.Enqueue((content, isSafe));
-        _bytes += content.Length;
+        _queue.Enqueue((content, isSafe));
+        _queuedBytes += content.Length;
         if (!_wasRefused) Send();
     }
 
     /// <summary>Sends the next request, or repeats a refused one.</summary>
     public void Send()
     {
-        if (_isAsking || !_waiting.TryPeek(out var first)) return;
-        var rest = first.Content.AsMemory(_offset);
-        var isPart = rest.Length > GroupItem.MaxContent;
-        var messages = isPart ? [new(rest[..GroupItem.MaxContent])] : GetFinalPayloads(rest, first.IsSafe);
-        var request = new SayInGroup(group, member, messages, first.IsSafe, isPart);
-        _isAsking = true;
+        if (_isRequestInFlight || !_queue.TryPeek(out var first)) return;
+        var unsent = first.Content.AsMemory(_offset);
+        var isPart = unsent.Length > GroupItem.MaxContent;
+        var messages = isPart ? [new(unsent[..GroupItem.MaxContent])] : GetFinalPayloads(unsent, first.IsSafe);
+        var request = new SayInGroup(group, joinCall, messages, first.IsSafe, isPart);
+        _isRequestInFlight = true;
         _wasRefused = false;
-        handle.Begin(
-            request, response => OnAnswer(request, (Connection.Accept(response)?.Answer as SaidInGroup)?.Outcome));
+        handle.BeginCall(
+            request,
+            response => OnAnswer(request, (Connection.EnsureAccepted(response)?.Answer as SaidInGroup)?.Outcome));
     }
 
     /// <summary>Returns the last part of a long message if one is under way, or else a batch of whole ones.</summary>
-    private List<Payload> GetFinalPayloads(Memory<byte> rest, bool isSafe) =>
-        _offset > 0 ? [new(rest)] : Batch(isSafe);
+    private List<Payload> GetFinalPayloads(Memory<byte> unsent, bool isSafe) =>
+        _offset > 0 ? [new(unsent)] : BuildBatch(isSafe);
 
     /// <summary>Collects the first queued messages that fit in one request and have the same guarantee.</summary>
-    private List<Payload> Batch(bool isSafe)
+    private List<Payload> BuildBatch(bool isSafe)
     {
-        var batch = new List<Payload>(Math.Min(_waiting.Count, SayInGroup.MaxMessages));
+        var batch = new List<Payload>(Math.Min(_queue.Count, SayInGroup.MaxMessages));
         var bytes = 0;
-        foreach (var next in _waiting)
+        foreach (var next in _queue)
         {
             bytes += next.Content.Length;
             if (bytes > MaxBatchBytes || batch.Count == SayInGroup.MaxMessages) break;
@@ -78,12 +79,12 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
     {
         if (outcome is not (GroupOutcome.Done or GroupOutcome.Busy or GroupOutcome.TimedOut or GroupOutcome.NoQuorum))
             throw new CsException(CsError.Library, $"messages to '{group}' may be lost: {outcome}");
-        _isAsking = false;
+        _isRequestInFlight = false;
         if (request.IsPart)
         {
             // After refusing a part the node refuses all further ones, so skip to an empty last part to end this
             // attempt.
-            _offset = outcome == GroupOutcome.Done ? _offset + GroupItem.MaxContent : _waiting.Peek().Content.Length;
+            _offset = outcome == GroupOutcome.Done ? _offset + GroupItem.MaxContent : _queue.Peek().Content.Length;
         }
         else
         {
@@ -92,11 +93,11 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
             if (_wasRefused) return;
             for (var i = 0; i < request.Messages.Count; i++)
             {
-                var (content, _) = _waiting.Dequeue();
-                _bytes -= content.Length;
+                var (content, _) = _queue.Dequeue();
+                _queuedBytes -= content.Length;
             }
 
-            IsDeliveryDue = true;
+            IsDeliveryExpected = true;
         }
 
         Send();

@@ -7,7 +7,7 @@ namespace Ocf.Native;
 /// <summary>Maps nodes to their Corosync ids, and presents the cluster's views as Totem rings.</summary>
 internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
 {
-    private readonly Queue<Action> _due = [];
+    private readonly Queue<Action> _pendingCallbacks = [];
     private bool _isHeld;
     private int _localId;
 
@@ -29,31 +29,31 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     /// </summary>
     public void Watch()
     {
-        var views = 0;
-        handle.Begin(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), response =>
+        var viewCount = 0;
+        handle.BeginCall(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), response =>
         {
             if (response.IsLast) throw new CsException(CsError.Library, "the node has ended the watch of its views");
             if (response.Answer is not GroupViewBegins view) return;
             // The first view is the current one, and so is no change.
-            var isChange = views > 0;
-            views++;
+            var isChange = viewCount > 0;
+            viewCount++;
             if (isChange) Post(view.View, view.Nodes);
         });
-        handle.Await(() => views > 0);
+        handle.WaitUntil(() => viewCount > 0);
     }
 
     /// <summary>Queues the ring callback for a view, and posts it unless callbacks are being held back.</summary>
     public void Post(ulong view, IReadOnlyList<string> nodes)
     {
-        _due.Enqueue(() => callbacks.ChangeRing(ViewId.FromPacked(view), ReadIds(nodes)));
-        Hold(_isHeld);
+        _pendingCallbacks.Enqueue(() => callbacks.NotifyRingChange(ViewId.FromPacked(view), ReadIds(nodes)));
+        SetHeld(_isHeld);
     }
 
     /// <summary>Starts holding back ring callbacks, or stops and posts those that were held.</summary>
-    public void Hold(bool isHeld)
+    public void SetHeld(bool isHeld)
     {
         _isHeld = isHeld;
-        while (!isHeld && _due.TryDequeue(out var callback)) handle.Post(callback);
+        while (!isHeld && _pendingCallbacks.TryDequeue(out var callback)) handle.Post(callback);
     }
 
     /// <summary>

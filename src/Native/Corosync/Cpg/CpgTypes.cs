@@ -11,7 +11,7 @@ namespace Ocf.Native;
 internal unsafe struct CpgName
 {
     /// <summary>Starts the group name of a CPG name that is encoded in Base64, as the empty one is.</summary>
-    private const string Encoded = "base64:";
+    private const string Base64Prefix = "base64:";
 
     private uint _length;
     private fixed byte _value[GroupItem.MaxName];
@@ -21,20 +21,20 @@ internal unsafe struct CpgName
     /// </summary>
     public static string Read(CpgName* name)
     {
-        Arguments.Require(name);
+        Arguments.RequireNotNull(name);
         if (name->_length > GroupItem.MaxName) throw new CsException(CsError.NameTooLong, "a name has 128 bytes");
-        return name->_length == 0 ? Encoded : GroupName.Of(new(name->_value, (int)name->_length));
+        return name->_length == 0 ? Base64Prefix : GroupName.Of(new(name->_value, (int)name->_length));
     }
 
     /// <summary>
     /// Converts a group name to a CPG name. Returns null for a group, created by other clients, that has no CPG
     /// equivalent.
     /// </summary>
-    public static CpgName? Of(string group)
+    public static CpgName? FromGroupName(string group)
     {
-        var isEncoded = group.StartsWith(Encoded, StringComparison.Ordinal)
-            && Base64.IsValid(group.AsSpan(Encoded.Length));
-        var bytes = isEncoded ? Convert.FromBase64String(group[Encoded.Length..]) : Encoding.UTF8.GetBytes(group);
+        var isEncoded = group.StartsWith(Base64Prefix, StringComparison.Ordinal)
+            && Base64.IsValid(group.AsSpan(Base64Prefix.Length));
+        var bytes = isEncoded ? Convert.FromBase64String(group[Base64Prefix.Length..]) : Encoding.UTF8.GetBytes(group);
         var name = new CpgName { _length = (uint)bytes.Length };
         var fits = bytes.AsSpan().TryCopyTo(new(name._value, GroupItem.MaxName));
         if (!fits) return null;
@@ -58,7 +58,7 @@ internal enum CpgReason
 /// <summary><c>struct cpg_address</c>.</summary>
 internal readonly record struct CpgAddress(int Node, int Process, CpgReason Reason)
 {
-    public static CpgAddress Of(GroupMember member, CpgReason reason = CpgReason.Undefined) =>
+    public static CpgAddress FromMember(GroupMember member, CpgReason reason = CpgReason.Undefined) =>
         new(member.Call.Node.Index + 1, member.Process?.Id ?? 0, reason);
 
     /// <summary>

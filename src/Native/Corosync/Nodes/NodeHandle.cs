@@ -16,7 +16,7 @@ internal abstract class NodeHandle : CorosyncHandle
 
     public NodeList ReadNodes()
     {
-        var parts = AskAll<StatusTold>(new GetStatus(IsDetailed: true, NoWait));
+        var parts = RequestAllParts<StatusTold>(new GetStatus(IsDetailed: true, NoWait));
         if (StatusTold.Join(parts) is not { Details: { } details } status)
             throw new CsException(CsError.NotSupported, "the node runs an earlier release");
         return new NodeList([.. status.Nodes.Where(node => !node.IsRemote)], details);
@@ -25,21 +25,21 @@ internal abstract class NodeHandle : CorosyncHandle
     /// <summary>Reads the cluster file from the node. Only administrators may do this.</summary>
     protected ClusterConfiguration ReadConfiguration()
     {
-        var parts = AskAll<ConfigurationTold>(new GetConfiguration(AtLeast: 0, TimeSpan.FromSeconds(30)));
+        var parts = RequestAllParts<ConfigurationTold>(new GetConfiguration(AtLeast: 0, TimeSpan.FromSeconds(30)));
         var parsed = ClusterFileReader.Read([.. parts.SelectMany(each => each.Part.Bytes.ToArray())], fileName: "");
         return parsed.Value?.Cluster
             ?? throw new CsException(CsError.NotSupported, "this library cannot read the node's cluster file");
     }
 
-    protected static T AnswerOf<T>(ClientTold response) where T : ClientAnswer =>
-        Connection.Accept(response)?.Answer as T ?? throw new NodeUnavailableException("an answer was lost");
+    protected static T GetAnswer<T>(ClientTold response) where T : ClientAnswer =>
+        Connection.EnsureAccepted(response)?.Answer as T ?? throw new NodeUnavailableException("an answer was lost");
 
     /// <summary>Sends a request whose answer comes in several parts, and waits for all of them.</summary>
-    private List<T> AskAll<T>(ClientRequest request) where T : ClientAnswer
+    private List<T> RequestAllParts<T>(ClientRequest request) where T : ClientAnswer
     {
         List<ClientTold> parts = [];
-        Begin(request, parts.Add);
-        Await(() => parts is [.., { IsLast: true }]);
-        return parts.ConvertAll(AnswerOf<T>);
+        BeginCall(request, parts.Add);
+        WaitUntil(() => parts is [.., { IsLast: true }]);
+        return parts.ConvertAll(GetAnswer<T>);
     }
 }

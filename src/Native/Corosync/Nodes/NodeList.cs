@@ -17,13 +17,13 @@ internal sealed record NodeList(IReadOnlyList<NodeSummary> All, StatusDetails De
     /// <summary>
     /// Returns the Corosync id for a node number. It is one higher, because Corosync reserves the id 0.
     /// </summary>
-    public static uint IdOf(int number) => (uint)number + 1;
+    public static uint ToCorosyncId(int number) => (uint)number + 1;
 
     public NodeSummary? Find(string name) => All.Cast<NodeSummary?>().FirstOrDefault(node => node?.Name == name);
 
     /// <summary>Returns the node with a Corosync id. The id 0 stands for the local node.</summary>
     public NodeSummary Get(uint id) => id == 0
         ? Self
-        : All.Where(node => IdOf(node.Number) == id).Cast<NodeSummary?>().FirstOrDefault()
+        : All.Where(node => ToCorosyncId(node.Number) == id).Cast<NodeSummary?>().FirstOrDefault()
             ?? throw new CsException(CsError.NotExist, $"no node has the id {id}");
 }

@@ -21,14 +21,14 @@ internal static unsafe class LibquorumExports
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_getquorate")]
     public static CsError GetQuorate(long handle, int* quorate) =>
-        Calls.Get(handle, quorate, open => open.ReadNodes().IsQuorate ? 1 : 0);
+        Calls.Get(handle, quorate, quorum => quorum.ReadNodes().IsQuorate ? 1 : 0);
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_trackstart")]
     public static CsError StartTracking(long handle, Tracking flags) =>
-        Calls.Do(handle, open => open.StartTracking(flags));
+        Calls.Do(handle, quorum => quorum.StartTracking(flags));
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_trackstop")]
-    public static CsError StopTracking(long handle) => Calls.Do(handle, open => open.StopTracking());
+    public static CsError StopTracking(long handle) => Calls.Do(handle, quorum => quorum.StopTracking());
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_finalize")]
     public static CsError Close(long handle) => Calls.Close(handle);

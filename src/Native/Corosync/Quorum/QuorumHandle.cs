@@ -12,8 +12,8 @@ internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembe
     {
         using var arena = new Arena();
         var members = view.Ids;
-        var joined = view.Without(before);
-        var left = before.Without(view);
+        var joined = view.GetIdsNotIn(before);
+        var left = before.GetIdsNotIn(view);
         var callback = (delegate* unmanaged<long, RingId, int, uint*, int, uint*, int, uint*, void>)onMembers;
         callback(
             Id, view.Ring,

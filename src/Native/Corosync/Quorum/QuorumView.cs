@@ -6,7 +6,7 @@ namespace Ocf.Native;
 /// <param name="Members">In the order of their ids.</param>
 internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Incarnation)[] Members)
 {
-    public RingId Ring => new(NodeList.IdOf(Id.Founder.Index), Id.Epoch);
+    public RingId Ring => new(NodeList.ToCorosyncId(Id.Founder.Index), Id.Epoch);
 
     public uint[] Ids => [.. Members.Select(member => member.Id)];
 
@@ -14,11 +14,11 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     /// Builds the view from a status. A node without a view is listed alone, because under Corosync a node is always in
     /// its own view.
     /// </summary>
-    public static QuorumView Of(NodeList nodes)
+    public static QuorumView Create(NodeList nodes)
     {
         if (nodes.Details.View is not { } view)
-            return new(ViewId.None, IsQuorate: false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
-        var members = view.Members.Select(each => (NodeList.IdOf(each.Node.Index), each.Incarnation));
+            return new(ViewId.None, IsQuorate: false, [(NodeList.ToCorosyncId(nodes.Self.Number), 0)]);
+        var members = view.Members.Select(each => (NodeList.ToCorosyncId(each.Node.Index), each.Incarnation));
         return new(view.Id, nodes.IsQuorate, [.. members.Order()]);
     }
 
@@ -26,13 +26,13 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     /// Builds the view from a membership update. Returns null if a fresh status is needed, because a member is not in
     /// the node list, or the node may be the survivor of a two-node cluster.
     /// </summary>
-    public static QuorumView? Of(MembershipTold response, NodeList nodes)
+    public static QuorumView? Create(MembershipTold response, NodeList nodes)
     {
         (uint, ulong)[] members =
         [
             .. from node in nodes.All
                join member in response.Members on node.Name equals member.Name
-               select (NodeList.IdOf(node.Number), member.Incarnation),
+               select (NodeList.ToCorosyncId(node.Number), member.Incarnation),
         ];
         var hasUnknownMember = members.Length < response.Members.Count;
         var mayBeSurvivor = response is { IsQuorate: false, Members.Count: < 2 };
@@ -44,5 +44,5 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     /// Returns the ids of the members that are not in the other view. A node that restarted in between counts as having
     /// both left and joined.
     /// </summary>
-    public uint[] Without(QuorumView other) => [.. Members.Except(other.Members).Select(member => member.Id)];
+    public uint[] GetIdsNotIn(QuorumView other) => [.. Members.Except(other.Members).Select(member => member.Id)];
 }

@@ -17,7 +17,7 @@ internal enum Tracking
 /// </summary>
 internal abstract class TrackingHandle : NodeHandle
 {
-    private ulong? _watch;
+    private ulong? _watchCall;
 
     /// <summary>
     /// Whether the client has a members callback. Without one, a view must not use up two dispatch calls.
@@ -28,13 +28,14 @@ internal abstract class TrackingHandle : NodeHandle
     {
         if (flags is <= 0 or > (Tracking.Current | Tracking.Changes | Tracking.ChangesOnly))
             throw new CsException(CsError.BadFlags, $"{flags} is no combination of CS_TRACK_* flags");
-        var track = new Track(this, context);
+        var tracker = new Tracker(this, context);
         lock (Gate)
         {
-            if (_watch is not null) throw new CsException(CsError.Exist, "the handle tracks already");
-            if (flags != Tracking.ChangesOnly) track.PostCurrent();
+            if (_watchCall is not null) throw new CsException(CsError.Exist, "the handle tracks already");
+            if (flags != Tracking.ChangesOnly) tracker.PostCurrent();
             if (flags == Tracking.Current) return;
-            _watch = Begin(new WatchMembership(), response => track.PostChange(AnswerOf<MembershipTold>(response)));
+            _watchCall =
+                BeginCall(new WatchMembership(), response => tracker.PostChange(GetAnswer<MembershipTold>(response)));
         }
     }
 
@@ -44,9 +45,9 @@ internal abstract class TrackingHandle : NodeHandle
         lock (Gate)
         {
             ThrowIfFailed();
-            if (_watch is not { } watch) return false;
+            if (_watchCall is not { } watch) return false;
             Cancel(watch);
-            _watch = null;
+            _watchCall = null;
             return true;
         }
     }
@@ -59,51 +60,51 @@ internal abstract class TrackingHandle : NodeHandle
     /// One tracking subscription. It fills in the details of a view during the dispatch call, because the handler of an
     /// answer cannot make requests.
     /// </summary>
-    private sealed class Track
+    private sealed class Tracker
     {
         private readonly TrackingHandle _handle;
         private readonly ulong _context;
         private NodeList _nodes;
         private QuorumView _view;
-        private (ulong View, bool IsQuorate) _posted;
+        private (ulong View, bool IsQuorate) _lastPosted;
 
-        public Track(TrackingHandle handle, ulong context)
+        public Tracker(TrackingHandle handle, ulong context)
         {
             _handle = handle;
             _context = context;
             _nodes = handle.ReadNodes();
-            _view = QuorumView.Of(_nodes);
-            _posted = (_view.Id.Packed, _view.IsQuorate);
+            _view = QuorumView.Create(_nodes);
+            _lastPosted = (_view.Id.Packed, _view.IsQuorate);
         }
 
         public void PostCurrent() => Post(() => _view, isNewView: true);
 
         public void PostChange(MembershipTold response)
         {
-            if (_posted == (response.View, response.IsQuorate)) return;
-            Post(() => Complete(response), isNewView: response.View != _posted.View);
-            _posted = (response.View, response.IsQuorate);
+            if (_lastPosted == (response.View, response.IsQuorate)) return;
+            Post(() => BuildView(response), isNewView: response.View != _lastPosted.View);
+            _lastPosted = (response.View, response.IsQuorate);
         }
 
         /// <summary>
         /// Builds the view for an update. Keeps the current view if a status has already shown a newer one, because
         /// ring ids must not go backwards.
         /// </summary>
-        private QuorumView Complete(MembershipTold response)
+        private QuorumView BuildView(MembershipTold response)
         {
             if (response.View < _view.Id.Packed) return _view;
-            if (QuorumView.Of(response, _nodes) is { } view) return view;
+            if (QuorumView.Create(response, _nodes) is { } view) return view;
             _nodes = _handle.ReadNodes();
-            return QuorumView.Of(_nodes);
+            return QuorumView.Create(_nodes);
         }
 
-        private void Post(Func<QuorumView> complete, bool isNewView)
+        private void Post(Func<QuorumView> buildView, bool isNewView)
         {
             // The view is built during dispatch, once, by whichever of the two callbacks runs first.
             var change = new Lazy<(QuorumView Before, QuorumView View)>(() =>
             {
                 var before = _view;
-                _view = complete();
+                _view = buildView();
                 return (before, _view);
             });
             if (isNewView && _handle.HasMembersCallback)

@@ -11,15 +11,16 @@ internal static unsafe class VoteQuorumExports
 {
     [UnmanagedCallersOnly(EntryPoint = "votequorum_initialize")]
     public static CsError Initialize(long* handle, VoteCallbacks* callbacks) =>
-        Calls.Initialize(handle, () => new(callbacks is null ? default : *callbacks), open => open.Start());
+        Calls.Initialize(
+            handle, () => new(callbacks is null ? default : *callbacks), quorumHandle => quorumHandle.Start());
 
     [UnmanagedCallersOnly(EntryPoint = "votequorum_getinfo")]
     public static CsError GetInfo(long handle, uint node, VoteInfo* info) =>
-        Calls.Get(handle, info, open => open.GetInfo(node));
+        Calls.Get(handle, info, quorumHandle => quorumHandle.GetInfo(node));
 
     [UnmanagedCallersOnly(EntryPoint = "votequorum_trackstart")]
     public static CsError StartTracking(long handle, ulong context, Tracking flags) =>
-        Calls.Do(handle, open => open.StartTracking(flags, context));
+        Calls.Do(handle, quorumHandle => quorumHandle.StartTracking(flags, context));
 
     [UnmanagedCallersOnly(EntryPoint = "votequorum_trackstop")]
     public static CsError StopTracking(long handle) =>

@@ -21,11 +21,11 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
     // Corosync's VOTEQUORUM_INFO_ flags.
     private const int TwoNode = 1, Quorate = 2, WaitForAll = 4, LastManStanding = 8, AutoTieBreaker = 16;
 
-    private int _expected;
+    private int _lastExpectedVotes;
 
     protected override bool HasMembersCallback => callbacks.OnMembers != 0;
 
-    public void Start() => _expected = ReadTrackedVotes();
+    public void Start() => _lastExpectedVotes = ReadExpectedVotesIfTracked();
 
     public VoteInfo GetInfo(uint id)
     {
@@ -39,10 +39,10 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
         if (cluster.Quorum.TwoNode) flags |= TwoNode;
         if (nodes.IsQuorate) flags |= Quorate;
         if (cluster.Quorum.Waits) flags |= WaitForAll;
-        if (Has("quorum.last-man-standing")) flags |= LastManStanding;
-        if (Has("quorum.auto-tie-breaker")) flags |= AutoTieBreaker;
+        if (HasSetting("quorum.last-man-standing")) flags |= LastManStanding;
+        if (HasSetting("quorum.auto-tie-breaker")) flags |= AutoTieBreaker;
         return new VoteInfo(
-            Id: NodeList.IdOf(node.Number),
+            Id: NodeList.ToCorosyncId(node.Number),
             State: node.IsMember ? Member : Dead,
             Votes: cluster.Nodes[node.Number].Votes,
             Expected: expected,
@@ -51,7 +51,7 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
             Quorum: nodes.IsQuorate ? Math.Min(majority, total) : majority,
             Flags: flags);
 
-        bool Has(string rule) => SettingList.Of(cluster).All.Any(each => each.Path == rule);
+        bool HasSetting(string path) => SettingList.Of(cluster).All.Any(each => each.Path == path);
     }
 
     protected override void NotifyMembers(QuorumView view, QuorumView before, ulong context)
@@ -64,13 +64,13 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
     protected override void NotifyQuorum(QuorumView view, NodeList nodes, ulong context)
     {
         // Checking here is enough, because every change of the votes causes a new view.
-        var expected = ReadTrackedVotes();
-        if (expected != _expected)
+        var expected = ReadExpectedVotesIfTracked();
+        if (expected != _lastExpectedVotes)
             Post(() => ((delegate* unmanaged<long, ulong, int, void>)callbacks.OnExpectedVotes)(Id, context, expected));
-        _expected = expected;
+        _lastExpectedVotes = expected;
         if (callbacks.OnQuorum == 0) return;
         // The callback expects an array of (node id, state) pairs.
-        var states = nodes.All.Select(node => NodeList.IdOf(node.Number))
+        var states = nodes.All.Select(node => NodeList.ToCorosyncId(node.Number))
             .SelectMany(id => new[] { id, view.Ids.Contains(id) ? Member : Dead });
         fixed (uint* pairs = states.ToArray())
             ((delegate* unmanaged<long, ulong, int, int, uint*, void>)callbacks.OnQuorum)(
@@ -78,6 +78,6 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
     }
 
     /// <summary>Returns the expected votes, or zero if the client has no callback for their changes.</summary>
-    private int ReadTrackedVotes() =>
+    private int ReadExpectedVotesIfTracked() =>
         callbacks.OnExpectedVotes == 0 ? 0 : ReadConfiguration().Nodes.Sum(each => each.Votes);
 }

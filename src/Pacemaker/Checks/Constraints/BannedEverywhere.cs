@@ -15,20 +15,20 @@ internal static class BannedEverywhere
     {
         var allBans = model.Locations.Where(each =>
             each.Location is { Score: <= Score.MinusInfinity, Role: Role.Unknown or Role.Started, Node: not null });
-        foreach (var bans in allBans.GroupBy(each => UnitOf(each.Resource)))
+        foreach (var bans in allBans.GroupBy(each => GetPlacementUnit(each.Resource)))
         {
-            var nodes = bans.Select(ban => ban.Location.Node).ToHashSet(StringComparer.OrdinalIgnoreCase);
+            var bannedNodes = bans.Select(ban => ban.Location.Node).ToHashSet(StringComparer.OrdinalIgnoreCase);
             var coversAllNodes = model.Input.Nodes.Count > 0
-                && model.Input.Nodes.All(node => nodes.Contains(node.Name));
+                && model.Input.Nodes.All(node => bannedNodes.Contains(node.Name));
             if (!coversAllNodes) continue;
-            var last = bans.Last();
+            var lastBan = bans.Last();
             // If the bans name different members of a group, blame the group.
-            var banned = bans.All(ban => ban.Resource == last.Resource) ? last.Resource : bans.Key;
+            var banned = bans.All(ban => ban.Resource == lastBan.Resource) ? lastBan.Resource : bans.Key;
             yield return Mistake.Error(
-                    new(last.Resource) { Constraint = last.Location },
+                    new(lastBan.Resource) { Constraint = lastBan.Location },
                     $"'{banned.Id}' is banned from every node, so it never runs",
                     $"delete one of {string.Join(", ", bans.Select(ban => ban.Location.Id).Distinct())}")
-                .InClusterFile("allow at least one node");
+                .WithClusterFileRemedy("allow at least one node");
         }
     }
 
@@ -36,6 +36,6 @@ internal static class BannedEverywhere
     /// Returns the unit that is placed as a whole, which is usually the outermost group or clone. A cluster file places
     /// each instance of a globally unique clone separately.
     /// </summary>
-    private static ModelResource UnitOf(ModelResource resource) =>
+    private static ModelResource GetPlacementUnit(ModelResource resource) =>
         resource.Outermost is { Kind: ResourceKind.Clone, Children.Count: > 1 } ? resource : resource.Outermost;
 }

@@ -16,10 +16,10 @@ internal static class CloneRestart
         where link.ThenAction == "start"
         from first in link.Firsts.Where(each => each.Kind == ResourceKind.Clone).Take(1)
         from then in link.Thens
-        where then.Kind == ResourceKind.Clone && !then.IsOn("interleave")
+        where then.Kind == ResourceKind.Clone && !then.IsMetaTrue("interleave")
         select Mistake.Warning(
                 new(then),
                 $"all instances of '{then.Id}' restart when one instance of '{first.Id}' starts or stops",
                 "set the meta attribute interleave=true")
-            .InClusterFile("write 'interleave: true' under 'clone'");
+            .WithClusterFileRemedy("write 'interleave: true' under 'clone'");
 }

@@ -25,12 +25,12 @@ internal static class ColocationAgainstOrder
             where link is { Order.Kind: OrderKind.Mandatory, Firsts.Count: 1, Thens.Count: 1 }
             select link).ToLookup(link => (link.Firsts[0], link.FirstAction, link.Thens[0]), link => link.Order.Id);
         // The mistake is that the leader's start or promotion waits for that of the follower.
-        var tested = model.MandatoryOrder.Test(pairs, each => new ActionWait(
-            [each.Follower.LastMember], ActionInto(each.Link.DependentRole, each.Follower),
-            each.Leader.FirstMember, ActionInto(each.Link.PrimaryRole, each.Leader)));
-        foreach (var ((link, follower, leader), _) in tested.Where(each => each.Waits))
+        var results = model.MandatoryOrder.CheckWaits(pairs, each => new ActionWait(
+            [each.Follower.LastMember], GetActionForRole(each.Link.DependentRole, each.Follower),
+            each.Leader.FirstMember, GetActionForRole(each.Link.PrimaryRole, each.Leader)));
+        foreach (var ((link, follower, leader), _) in results.Where(each => each.Waits))
         {
-            var action = ActionInto(link.DependentRole, follower);
+            var action = GetActionForRole(link.DependentRole, follower);
             var cause = directOrders[(follower, action, leader)].FirstOrDefault() is { } id
                 ? $"the order '{id}' {action}s"
                 : $"the orders {action}";
@@ -39,11 +39,11 @@ internal static class ColocationAgainstOrder
                     $"'{follower.Id}' follows '{leader.Id}' to its node, but {cause} it first",
                     $"{(link.Colocation.Sets.Count == 0 ? "exchange rsc and with-rsc" : "rearrange its sets")}, "
                     + $"so that '{leader.Id}' follows '{follower.Id}'")
-                .InClusterFile("exchange the two resources of the colocation");
+                .WithClusterFileRemedy("exchange the two resources of the colocation");
         }
     }
 
     /// <summary>Returns the action that brings a resource into a role.</summary>
-    private static string ActionInto(Role role, ModelResource resource) =>
+    private static string GetActionForRole(Role role, ModelResource resource) =>
         role == Role.Promoted && resource.IsPromotable ? "promote" : "start";
 }

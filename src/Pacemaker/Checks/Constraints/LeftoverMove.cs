@@ -12,7 +12,7 @@ internal static class LeftoverMove
         let id = ClusterFiles.IdOf(constraint)
         where id.StartsWith("cli-ban-", StringComparison.Ordinal)
             || id.StartsWith("cli-prefer-", StringComparison.Ordinal)
-        let resource = ClusterFiles.Text(constraint, "rsc")
+        let resource = ClusterFiles.GetAttribute(constraint, "rsc")
         select Finding.Warning(
             constraint,
             $"'{resource}' was moved by hand, and the constraint that did it is still in force",

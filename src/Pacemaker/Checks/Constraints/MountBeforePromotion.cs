@@ -8,11 +8,11 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class MountBeforePromotion
 {
-    private const string DrbdDevice = "/dev/drbd";
-    private const string DeviceByName = "/dev/drbd/by-res/";
+    private const string DrbdDevicePrefix = "/dev/drbd";
+    private const string DeviceByNamePrefix = "/dev/drbd/by-res/";
 
     /// <summary>The prefixes of a <c>device</c> parameter that names a block device.</summary>
-    private static readonly string[] BlockDevices = ["/dev/", "-U", "-L", "UUID=", "LABEL="];
+    private static readonly string[] BlockDevicePrefixes = ["/dev/", "-U", "-L", "UUID=", "LABEL="];
 
     public static Check Check { get; } = new("mount-before-promotion", Find);
 
@@ -20,14 +20,14 @@ internal static class MountBeforePromotion
     {
         ModelResource[] disks = [.. model.Primitives.Where(each => each is { Type: "drbd", IsPromotable: true })];
         if (disks.Length == 0) return [];
-        var candidates = new DiskCandidates(model, disks);
+        var candidates = new DrbdCandidates(model, disks);
         var mounts =
             from mount in model.Primitives
             where mount.Type == "Filesystem"
-            let possible = candidates.Of(mount)
+            let possible = candidates.FindFor(mount)
             where possible.Length > 0
             select (Mount: mount, Disks: possible);
-        var results = model.PlannedOrder.Test(mounts, each => new(each.Disks, "promote", each.Mount, "start"));
+        var results = model.PlannedOrder.CheckWaits(mounts, each => new(each.Disks, "promote", each.Mount, "start"));
         return results.Where(result => !result.Waits).Select(result => Describe(result.Item.Mount, result.Item.Disks));
     }
 
@@ -36,19 +36,19 @@ internal static class MountBeforePromotion
     /// </summary>
     private static Mistake Describe(ModelResource mount, ModelResource[] disks)
     {
-        var isCertain = DeviceOf(mount).StartsWith(DrbdDevice, StringComparison.Ordinal);
+        var isCertain = DeviceOf(mount).StartsWith(DrbdDevicePrefix, StringComparison.Ordinal);
         var disk = disks[0].Outermost;
-        var then = mount.Outermost;
+        var mountUnit = mount.Outermost;
         var subject = disks.Length == 1 ? $"'{disks[0].Id}'" : "its DRBD";
-        var lead = disks.Length == 1 ? "add" : "for the DRBD that holds it, add an order like";
+        var remedyPrefix = disks.Length == 1 ? "add" : "for the DRBD that holds it, add an order like";
         var mistake = new Mistake(
             new(mount), isCertain,
             $"'{mount.Id}' does not wait for the promotion of {subject}, so its mount can fail"
             + (isCertain ? "" : " if its device is on that DRBD"),
-            $"{lead} <rsc_order first=\"{disk.Id}\" first-action=\"promote\" then=\"{then.Id}\" "
+            $"{remedyPrefix} <rsc_order first=\"{disk.Id}\" first-action=\"promote\" then=\"{mountUnit.Id}\" "
             + "then-action=\"start\"/>");
-        return mistake.InClusterFile(
-            $"{lead} 'order: promote {disk.IdInClusterFile} then start {then.IdInClusterFile}' under 'constraints'");
+        return mistake.WithClusterFileRemedy(
+            $"{remedyPrefix} 'order: promote {disk.IdInClusterFile} then start {mountUnit.IdInClusterFile}' under 'constraints'");
     }
 
     private static string DeviceOf(ModelResource mount) => mount.Parameter("device") ?? "";
@@ -57,14 +57,14 @@ internal static class MountBeforePromotion
     /// Infers from the constraints which DRBD resource holds a device, because only DRBD's own configuration has that
     /// mapping.
     /// </summary>
-    private sealed class DiskCandidates(ClusterModel model, ModelResource[] disks)
+    private sealed class DrbdCandidates(ClusterModel model, ModelResource[] disks)
     {
         /// <summary>The DRBD resources by the name that DRBD's own configuration gives them.</summary>
         private readonly Dictionary<string, ModelResource[]> _byName =
-            Index(disks.Select(disk => (disk.Parameter("drbd_resource") ?? "", disk)));
+            BuildIndex(disks.Select(disk => (disk.Parameter("drbd_resource") ?? "", disk)));
 
         /// <summary>The DRBD resources that each outermost resource is directly colocated with.</summary>
-        private readonly Dictionary<ModelResource, ModelResource[]> _byDependent = Index(
+        private readonly Dictionary<ModelResource, ModelResource[]> _byDependent = BuildIndex(
             from link in model.Colocations
             where link.Score > 0
             from primary in link.Primaries
@@ -73,7 +73,7 @@ internal static class MountBeforePromotion
             select (dependent.Outermost, disk));
 
         /// <summary>The DRBD resources by the <see cref="SharedNodes"/> key of their promoted instance.</summary>
-        private readonly Dictionary<int, ModelResource[]> _byNode = Index(
+        private readonly Dictionary<int, ModelResource[]> _bySharedNode = BuildIndex(
             from disk in disks
             let node = model.SharedNodes.KeyOf(disk, Role.Promoted)
             where node is not null
@@ -82,22 +82,25 @@ internal static class MountBeforePromotion
         /// <summary>
         /// Returns the DRBD resources that may hold the mount's device; none if it does not seem to be on DRBD.
         /// </summary>
-        public ModelResource[] Of(ModelResource mount)
+        public ModelResource[] FindFor(ModelResource mount)
         {
             var device = DeviceOf(mount);
             // Use the strongest evidence there is: the name, then a direct colocation, then an indirect one.
-            if (device.StartsWith(DeviceByName, StringComparison.Ordinal))
-                return _byName.GetValueOrDefault(device[DeviceByName.Length..].Split('/')[0], []);
-            if (!Array.Exists(BlockDevices, start => device.StartsWith(start, StringComparison.Ordinal))) return [];
-            if (_byDependent.TryGetValue(mount.Outermost, out var followed)) return followed;
-            if (model.SharedNodes.KeyOf(mount, Role.Started) is { } node && _byNode.TryGetValue(node, out var beside))
-                return beside;
-            return device.StartsWith(DrbdDevice, StringComparison.Ordinal) ? disks : [];
+            if (device.StartsWith(DeviceByNamePrefix, StringComparison.Ordinal))
+                return _byName.GetValueOrDefault(device[DeviceByNamePrefix.Length..].Split('/')[0], []);
+            if (!Array.Exists(BlockDevicePrefixes, prefix => device.StartsWith(prefix, StringComparison.Ordinal)))
+                return [];
+            if (_byDependent.TryGetValue(mount.Outermost, out var colocated)) return colocated;
+            if (model.SharedNodes.KeyOf(mount, Role.Started) is { } node
+                && _bySharedNode.TryGetValue(node, out var onSameNode))
+                return onSameNode;
+            return device.StartsWith(DrbdDevicePrefix, StringComparison.Ordinal) ? disks : [];
         }
 
-        private static Dictionary<TKey, ModelResource[]> Index<TKey>(IEnumerable<(TKey Key, ModelResource Disk)> all)
+        private static Dictionary<TKey, ModelResource[]> BuildIndex<TKey>(
+            IEnumerable<(TKey Key, ModelResource Disk)> pairs)
             where TKey : notnull =>
-            all.Distinct().GroupBy(each => each.Key, each => each.Disk)
-                .ToDictionary(same => same.Key, same => same.ToArray());
+            pairs.Distinct().GroupBy(each => each.Key, each => each.Disk)
+                .ToDictionary(grouping => grouping.Key, grouping => grouping.ToArray());
     }
 }

@@ -11,13 +11,13 @@ internal static class OptInWithoutNode
 
     private static IEnumerable<Mistake> Find(ClusterModel model)
     {
-        if (model.Option("symmetric-cluster") is not { } symmetric || Written.IsTrue(symmetric)) return [];
+        if (model.FindOption("symmetric-cluster") is not { } symmetric || Written.IsTrue(symmetric)) return [];
         var admitted = model.Locations.Where(each => each.Location.Score >= 0).Select(each => each.Resource.Outermost);
         return from resource in model.Resources.Where(each => each.Parent is null).Except(admitted)
                select Mistake.Error(
                        new(resource),
                        $"no constraint lets '{resource.Id}' run anywhere, and symmetric-cluster is false",
                        "add an rsc_location with a score of 0 or more for each node that may run it")
-                   .InClusterFile("name the nodes that may run it under 'prefer'");
+                   .WithClusterFileRemedy("name the nodes that may run it under 'prefer'");
     }
 }

@@ -5,7 +5,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class OrderCycle
 {
-    private const int MaxNames = 8;
+    private const int MaxListedNames = 8;
 
     public static Check Check { get; } = new("order-circle", Find);
 
@@ -21,12 +21,12 @@ internal static class OrderCycle
         {
             var resources = cycle.SelectMany(link => link.Thens.Concat(link.Firsts));
             var ids = resources.Select(each => $"'{each.Id}'").Distinct().ToList();
-            var names = string.Join(", ", ids.Take(MaxNames));
-            if (ids.Count > MaxNames) names += $" and {ids.Count - MaxNames} more";
-            var starts = cycle[0].Order.Symmetrical || cycle.Any(link => link.ThenAction is "start" or "promote");
+            var names = string.Join(", ", ids.Take(MaxListedNames));
+            if (ids.Count > MaxListedNames) names += $" and {ids.Count - MaxListedNames} more";
+            var blocksStarts = cycle[0].Order.Symmetrical || cycle.Any(link => link.ThenAction is "start" or "promote");
             yield return Mistake.Error(
                 new(cycle[0].Thens[0]) { Constraint = cycle[0].Order },
-                $"{names} wait for each other, so none of them {(starts ? "starts" : "stops")}",
+                $"{names} wait for each other, so none of them {(blocksStarts ? "starts" : "stops")}",
                 "delete one of these orders, or give it kind=\"Optional\"");
         }
     }

@@ -12,44 +12,46 @@ internal static class RoleWithoutPromotion
     /// kinds.
     /// </summary>
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
-        from use in UsesOfRole(model)
+        from use in FindRoleUses(model)
         where use.Resources.Count > 0 && !use.Resources.Any(each => each.IsPromotable)
-        group use by (use.Constraint, use.Resources[0]) into same
-        let first = same.First()
+        group use by (use.Constraint, use.Resources[0]) into duplicates
+        let first = duplicates.First()
         select Mistake.Error(
             new(first.Resources[0]) { Constraint = first.Constraint, Attribute = first.Attribute },
             $"'{first.Resources[0].Id}' is not promotable, so the constraint has no effect",
             $"give its clone promotable=\"true\", or {first.Alternative}");
 
-    private static IEnumerable<RoleUse> UsesOfRole(ClusterModel model)
+    private static IEnumerable<RoleUse> FindRoleUses(ClusterModel model)
     {
-        foreach (var same in model.Locations.Where(each => each.Location.Role == Role.Promoted)
+        foreach (var locations in model.Locations.Where(each => each.Location.Role == Role.Promoted)
                      .GroupBy(each => each.Location.Id))
-            yield return OfRole(same.First().Location, "role", [.. same.Select(each => each.Resource)]);
+            yield return CreateRoleUse(
+                locations.First().Location, "role", [.. locations.Select(each => each.Resource)]);
         foreach (var link in model.Colocations)
         {
-            if (link.DependentRole == Role.Promoted) yield return OfRole(link.Colocation, "rsc-role", link.Dependents);
+            if (link.DependentRole == Role.Promoted)
+                yield return CreateRoleUse(link.Colocation, "rsc-role", link.Dependents);
             if (link.PrimaryRole == Role.Promoted)
-                yield return OfRole(link.Colocation, "with-rsc-role", link.Primaries);
+                yield return CreateRoleUse(link.Colocation, "with-rsc-role", link.Primaries);
         }
 
         foreach (var link in model.Orders)
         {
             if (link.FirstAction is "promote" or "demote")
-                yield return OfAction(link.Order, "first-action", link.FirstAction, link.Firsts);
+                yield return CreateActionUse(link.Order, "first-action", link.FirstAction, link.Firsts);
             if (link.ThenAction is "promote" or "demote")
-                yield return OfAction(link.Order, "then-action", link.ThenAction, link.Thens);
+                yield return CreateActionUse(link.Order, "then-action", link.ThenAction, link.Thens);
         }
     }
 
-    private static RoleUse OfRole(object constraint, string attribute, IReadOnlyList<ModelResource> resources) =>
+    private static RoleUse CreateRoleUse(object constraint, string attribute, IReadOnlyList<ModelResource> resources) =>
         new(constraint, attribute, resources, $"leave {attribute} out");
 
     /// <summary>
     /// Suggests another action as the remedy. Omitting <c>then-action</c> would not help, because it defaults to the
     /// first action.
     /// </summary>
-    private static RoleUse OfAction(
+    private static RoleUse CreateActionUse(
         OrderConstraint order, string attribute, string action, IReadOnlyList<ModelResource> resources)
     {
         // An order with resource sets has its action in the attribute 'action' of a set.

@@ -14,40 +14,45 @@ internal static class TogetherAndApart
     {
         var separations = model.Colocations.Where(link => link.Score <= Score.MinusInfinity).ToList();
         if (separations.Count == 0) return [];
-        var together = (
+        var colocationIdsByPair = (
             from link in model.Colocations
             where link.DemandsSameNode
             from pair in link.Pairs
             select (link, pair)).ToLookup(each => KeyOf(each.link, each.pair), each => each.link.Colocation.Id);
-        return from apart in separations
-               from pair in apart.Pairs
-               let key = KeyOf(apart, pair)
-               let direct = together[key].Concat(together[(key.Other, key.One)]).FirstOrDefault()
-               let cause = CauseOf(model, apart, pair, direct)
+        return from separation in separations
+               from pair in separation.Pairs
+               let key = KeyOf(separation, pair)
+               let directColocationId =
+                   colocationIdsByPair[key].Concat(colocationIdsByPair[(key.Other, key.One)]).FirstOrDefault()
+               let cause = DescribeWhyTogether(model, separation, pair, directColocationId)
                where cause is not null
                select Mistake.Error(
-                   new(pair.Dependent) { Constraint = apart.Colocation, Partner = pair.Primary },
+                   new(pair.Dependent) { Constraint = separation.Colocation, Partner = pair.Primary },
                    $"'{pair.Dependent.Id}' and '{pair.Primary.Id}' must not share a node, but {cause} keeps them "
                    + "together: one of them never runs",
                    "delete one of the two");
     }
 
     /// <summary>Describes what forces two resources onto one node. Returns null if nothing does.</summary>
-    /// <param name="direct">The id of a mandatory colocation of the same resources in the same roles.</param>
-    private static string? CauseOf(
-        ClusterModel model, ColocationLink apart, (ModelResource One, ModelResource Other) pair, string? direct)
+    /// <param name="directColocationId">
+    /// The id of a mandatory colocation of the same resources in the same roles.
+    /// </param>
+    private static string? DescribeWhyTogether(
+        ClusterModel model, ColocationLink separation, (ModelResource One, ModelResource Other) pair,
+        string? directColocationId)
     {
         if (pair.One == pair.Other) return null;
-        var node = model.SharedNodes.KeyOf(pair.One, apart.DependentRole);
-        var shareNode = node is not null && node == model.SharedNodes.KeyOf(pair.Other, apart.PrimaryRole);
+        var sharedNodeKey = model.SharedNodes.KeyOf(pair.One, separation.DependentRole);
+        var mustShareNode =
+            sharedNodeKey is not null && sharedNodeKey == model.SharedNodes.KeyOf(pair.Other, separation.PrimaryRole);
         if (pair.One.Parent is { Kind: ResourceKind.Group } group && group == pair.Other.Parent)
         {
-            var isClonedInSameRole = group.HasInstances && apart.DependentRole == apart.PrimaryRole;
-            if (shareNode || isClonedInSameRole) return $"the group '{group.Id}'";
+            var isClonedInSameRole = group.HasInstances && separation.DependentRole == separation.PrimaryRole;
+            if (mustShareNode || isClonedInSameRole) return $"the group '{group.Id}'";
         }
 
-        if (direct is not null) return $"the colocation '{direct}'";
-        return shareNode ? "a chain of colocations" : null;
+        if (directColocationId is not null) return $"the colocation '{directColocationId}'";
+        return mustShareNode ? "a chain of colocations" : null;
     }
 
     private static ((ModelResource, Role) One, (ModelResource, Role) Other) KeyOf(

@@ -9,13 +9,13 @@ internal static class UnknownNode
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var known = files.NodeNames.ToList();
-        if (known.Count == 0) yield break;
-        foreach (var place in files.Constraints.Select(each => each.Attribute("node")).OfType<XAttribute>())
-            if (!known.Contains(place.Value, StringComparer.OrdinalIgnoreCase))
+        var nodeNames = files.NodeNames.ToList();
+        if (nodeNames.Count == 0) yield break;
+        foreach (var attribute in files.Constraints.Select(each => each.Attribute("node")).OfType<XAttribute>())
+            if (!nodeNames.Contains(attribute.Value, StringComparer.OrdinalIgnoreCase))
                 yield return Finding.Error(
-                    place,
-                    $"there is no node '{place.Value}', so the constraint has no effect",
-                    files.SuggestionFor(place.Value, known) ?? $"name one of {string.Join(", ", known)}");
+                    attribute,
+                    $"there is no node '{attribute.Value}', so the constraint has no effect",
+                    files.SuggestionFor(attribute.Value, nodeNames) ?? $"name one of {string.Join(", ", nodeNames)}");
     }
 }

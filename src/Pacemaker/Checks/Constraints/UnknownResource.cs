@@ -13,11 +13,11 @@ internal static class UnknownResource
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var references = files.Constraints.SelectMany(ClusterFiles.References);
+        var references = files.Constraints.SelectMany(ClusterFiles.GetResourceReferences);
         var unknown = references.Where(reference => files.Find(reference.Value) is null);
         return unknown.Select((reference, index) =>
         {
-            var suggestion = index < MaxSuggestions ? files.SuggestionFor(reference.Value, files.Names) : null;
+            var suggestion = index < MaxSuggestions ? files.SuggestionFor(reference.Value, files.ReferableIds) : null;
             return Finding.Error(
                 reference,
                 $"there is no resource '{reference.Value}', so the constraint has no effect",

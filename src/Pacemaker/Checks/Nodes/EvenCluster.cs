@@ -11,28 +11,29 @@ internal static class EvenCluster
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         if (files.Corosync is not { } corosync) yield break;
-        var count = corosync.Nodes.Count();
-        if (count == 0 || count % 2 != 0) yield break;
-        var quorum = corosync.Section("quorum");
-        var handlesTies = corosync.Section("device") is not null
+        var nodeCount = corosync.Nodes.Count();
+        if (nodeCount == 0 || nodeCount % 2 != 0) yield break;
+        var quorum = corosync.FindSection("quorum");
+        var handlesTies = corosync.FindSection("device") is not null
             || quorum?["auto_tie_breaker"] == "1" || quorum?["two_node"] == "1";
         if (handlesTies) yield break;
         var hasUnequalVotes = corosync.Nodes.DistinctBy(node => node["quorum_votes"] ?? "1").Count() > 1;
         if (hasUnequalVotes) yield break;
 
         // 'stop' is the default policy.
-        var stops = files.Option("no-quorum-policy") is not { } policy || ClusterFiles.Text(policy, "value") == "stop";
+        var stopsWithoutQuorum = files.FindOption("no-quorum-policy") is not { } policy
+            || ClusterFiles.GetAttribute(policy, "value") == "stop";
         var line = quorum?.Line ?? 1;
-        if (count == 2)
+        if (nodeCount == 2)
             yield return corosync.Warning(
                 line,
                 "when one of the two nodes is lost, the other one has no quorum"
-                + (stops ? " and stops everything" : ""),
+                + (stopsWithoutQuorum ? " and stops everything" : ""),
                 "set two_node: 1 in the section quorum");
         else
             yield return corosync.Warning(
                 line,
-                $"{count} nodes can fall into two halves, and then neither has quorum",
+                $"{nodeCount} nodes can fall into two halves, and then neither has quorum",
                 "add a quorum device, or set auto_tie_breaker: 1 in the section quorum");
     }
 }

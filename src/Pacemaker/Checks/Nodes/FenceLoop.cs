@@ -10,9 +10,10 @@ internal static class FenceLoop
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (files.Corosync is not { } corosync || corosync.Section("quorum") is not { } quorum) yield break;
+        if (files.Corosync is not { } corosync || corosync.FindSection("quorum") is not { } quorum) yield break;
         if (quorum["two_node"] != "1" || quorum["wait_for_all"] != "0") yield break;
-        if (quorum["auto_tie_breaker"] == "1" || !files.IsOn("stonith-enabled", otherwise: true)) yield break;
+        if (quorum["auto_tie_breaker"] == "1" || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
+            yield break;
         yield return corosync.Warning(
             quorum.Lines["wait_for_all"],
             "a fenced node that starts the cluster during a split has quorum, and fences its peer",

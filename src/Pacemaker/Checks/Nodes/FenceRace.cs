@@ -16,14 +16,15 @@ internal static class FenceRace
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         var devices = files.EnabledFenceDevices.ToList();
-        if (files.Members.Count != 2 || devices.Count == 0 || !files.IsOn("stonith-enabled", otherwise: true))
+        if (files.Members.Count != 2 || devices.Count == 0
+            || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
             yield break;
-        var hasPriorityDelay = files.Option("priority-fencing-delay") is { } delay
-            && Written.Milliseconds(ClusterFiles.Text(delay, "value")) > 0;
+        var hasPriorityDelay = files.FindOption("priority-fencing-delay") is { } delay
+            && Written.Milliseconds(ClusterFiles.GetAttribute(delay, "value")) > 0;
         if (hasPriorityDelay) yield break;
         if (!BothMayFence(files)) yield break;
         // A node that cannot be fenced always wins.
-        if (UnfencedNode.In(files).Any()) yield break;
+        if (UnfencedNode.FindUnfencedMembers(files).Any()) yield break;
         if (CommonDelayMs(files, devices) is not { } commonMs) yield break;
         yield return Finding.Warning(
             devices[0],
@@ -40,30 +41,30 @@ internal static class FenceRace
         var delays = (
             from node in files.Members
             from device in devices
-            where UnfencedNode.Reaches(files, device, node)
-            select (Node: node, Ms: DelayMs(files, device, ClusterFiles.Text(node, "uname")))).ToList();
+            where UnfencedNode.MayFence(files, device, node)
+            select (Node: node, Ms: DelayMs(files, device, ClusterFiles.GetAttribute(node, "uname")))).ToList();
         if (delays.Exists(each => each.Ms is null)) return null;
         // A device without a list of hosts may serve either node, so any difference may decide the race. Otherwise,
         // compare the longest delay of each node.
         var compared = devices.Exists(device => UnfencedNode.HostsOf(files, device) is null)
             ? delays.Select(each => each.Ms)
-            : delays.GroupBy(each => each.Node, (_, own) => own.Max(each => each.Ms));
+            : delays.GroupBy(each => each.Node, (_, nodeDelays) => nodeDelays.Max(each => each.Ms));
         return compared.Distinct().ToList() is [var common] ? common : null;
     }
 
     /// <summary>Returns the sum of the fencer's and the agent's delay for a target, or null if it is random.</summary>
     private static long? DelayMs(ClusterFiles files, XElement device, string target)
     {
-        var text = files.Parameter(device, "pcmk_delay_base") ?? "";
+        var text = files.FindParameterValue(device, "pcmk_delay_base") ?? "";
         // The value is either one time for all targets, or NODE:TIME pairs in the syntax of a host map.
-        var ofTarget = text.Contains(':')
+        var targetDelay = text.Contains(':')
             ? HostMap.Read(text).FirstOrDefault(entry => NodeName.Same(entry.Node, target)).Item2
             : text;
-        var baseMs = Written.Milliseconds(ofTarget ?? "");
-        var maxMs = Written.Milliseconds(files.Parameter(device, "pcmk_delay_max") ?? "");
+        var baseMs = Written.Milliseconds(targetDelay ?? "");
+        var maxMs = Written.Milliseconds(files.FindParameterValue(device, "pcmk_delay_max") ?? "");
         // A maximum above the base adds a random delay. A maximum below it caps the base.
         if (maxMs > baseMs) return null;
-        return (maxMs > 0 ? maxMs : baseMs) + Written.Milliseconds(files.Parameter(device, "delay") ?? "");
+        return (maxMs > 0 ? maxMs : baseMs) + Written.Milliseconds(files.FindParameterValue(device, "delay") ?? "");
     }
 
     /// <summary>
@@ -73,9 +74,10 @@ internal static class FenceRace
     private static bool BothMayFence(ClusterFiles files)
     {
         if (files.Corosync is not { } corosync) return true;
-        if (files.Option("no-quorum-policy") is { } policy && ClusterFiles.Text(policy, "value") == "ignore")
+        if (files.FindOption("no-quorum-policy") is { } policy
+            && ClusterFiles.GetAttribute(policy, "value") == "ignore")
             return true;
-        if (corosync.Section("quorum") is not { } quorum) return false;
+        if (corosync.FindSection("quorum") is not { } quorum) return false;
         return quorum["two_node"] == "1" && quorum["auto_tie_breaker"] != "1";
     }
 }

@@ -9,7 +9,7 @@ internal static class InvalidValue
     private const string Roles = "started stopped promoted unpromoted master slave";
 
     /// <summary>Each option with its valid values, which are separated by spaces.</summary>
-    private static readonly (string Name, string Values)[] Known =
+    private static readonly (string Name, string Values)[] ValidValues =
     [
         ("no-quorum-policy", "stop freeze ignore demote suicide fence"),
         ("stonith-action", "reboot off poweroff"),
@@ -30,16 +30,16 @@ internal static class InvalidValue
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from pair in files.Options
-            .Concat(files.Whole.Element("rsc_defaults")?.Descendants("nvpair") ?? [])
+            .Concat(files.Configuration.Element("rsc_defaults")?.Descendants("nvpair") ?? [])
             .Concat(files.Resources.Elements("meta_attributes").Elements("nvpair"))
-        let name = ClusterFiles.Text(pair, "name")
-        from known in Known
+        let name = ClusterFiles.GetAttribute(pair, "name")
+        from option in ValidValues
         // The table has the old names of options that newer versions of Pacemaker have renamed.
-        where known.Name == PacemakerVersions.OldName(name)
-        let value = ClusterFiles.Text(pair, "value")
-        where !known.Values.Split(' ').Contains(value, StringComparer.OrdinalIgnoreCase)
+        where option.Name == PacemakerVersions.OldName(name)
+        let value = ClusterFiles.GetAttribute(pair, "value")
+        where !option.Values.Split(' ').Contains(value, StringComparer.OrdinalIgnoreCase)
         select Finding.Error(
             pair.Attribute("value") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
             $"{name} cannot be '{value}', so it keeps its default",
-            files.SuggestionFor(value, known.Values.Split(' ')) ?? $"use one of {known.Values.Replace(" ", ", ")}");
+            files.SuggestionFor(value, option.Values.Split(' ')) ?? $"use one of {option.Values.Replace(" ", ", ")}");
 }

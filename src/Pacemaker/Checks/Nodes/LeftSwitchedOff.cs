@@ -14,7 +14,7 @@ internal static class LeftSwitchedOff
     {
         foreach (var name in (string[])["maintenance-mode", "stop-all-resources"])
         {
-            if (model.Option(name) is not { } value || !Written.IsTrue(value)) continue;
+            if (model.FindOption(name) is not { } value || !Written.IsTrue(value)) continue;
             var problem = name == "maintenance-mode"
                 ? "the cluster is in maintenance, so it recovers nothing"
                 : "all resources are switched off";

@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class MisspeltOption
 {
-    private static readonly string[] Cluster = Words($"""
+    private static readonly string[] ClusterOptionNames = SplitWords($"""
         batch-limit cluster-delay cluster-infrastructure cluster-ipc-limit cluster-name cluster-recheck-interval
         concurrent-fencing dc-deadtime dc-version default-action-timeout default-resource-stickiness election-timeout
         enable-acl enable-startup-probes fence-reaction have-watchdog is-managed-default join-finalization-timeout
@@ -22,7 +22,7 @@ internal static class MisspeltOption
         fence-remote-without-quorum {string.Join(' ', PacemakerVersions.NewNames)}
         """);
 
-    private static readonly string[] Resource = Words("""
+    private static readonly string[] MetaAttributeNames = SplitWords("""
         allow-migrate allow-unhealthy-nodes clone-max clone-min clone-node-max collocated container-attribute-target
         critical description failure-timeout globally-unique interleave is-managed maintenance master-max
         master-node-max migration-threshold multiple-active notify ordered priority promotable promoted-max
@@ -35,21 +35,21 @@ internal static class MisspeltOption
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var defaults = files.Whole.Element("rsc_defaults")?.Descendants("nvpair") ?? [];
-        var own = files.Resources.Elements("meta_attributes").Elements("nvpair");
-        var clusterPairs = files.Options.Select(each => (each, Cluster));
-        var metaPairs = defaults.Concat(own).Select(each => (each, Resource));
-        foreach (var (pair, known) in clusterPairs.Concat(metaPairs))
+        var defaults = files.Configuration.Element("rsc_defaults")?.Descendants("nvpair") ?? [];
+        var resourceMeta = files.Resources.Elements("meta_attributes").Elements("nvpair");
+        var clusterPairs = files.Options.Select(each => (each, ClusterOptionNames));
+        var metaPairs = defaults.Concat(resourceMeta).Select(each => (each, MetaAttributeNames));
+        foreach (var (pair, knownNames) in clusterPairs.Concat(metaPairs))
         {
-            var name = ClusterFiles.Text(pair, "name");
-            if (!known.Contains(name) && files.SuggestionFor(name, known) is { } question)
+            var name = ClusterFiles.GetAttribute(pair, "name");
+            if (!knownNames.Contains(name) && files.SuggestionFor(name, knownNames) is { } suggestion)
                 yield return Finding.Error(
                     pair.Attribute("name") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
                     $"there is no option '{name}', so it has no effect",
-                    question);
+                    suggestion);
         }
     }
 
-    private static string[] Words(string text) =>
+    private static string[] SplitWords(string text) =>
         text.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
 }

@@ -12,17 +12,18 @@ internal static class NoFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (!files.IsOn("stonith-enabled", otherwise: true))
+        if (!files.IsOptionTrue("stonith-enabled", defaultValue: true))
             yield return Finding.Warning(
-                files.Option("stonith-enabled") ?? files.Whole,
+                files.FindOption("stonith-enabled") ?? files.Configuration,
                 "fencing is off: after a cut link both sides may write to the same data",
                 $"configure a fence device, and set {files.OptionNameInFile("stonith-enabled")}=true");
-        else if (!files.FenceDevices.Any() && files.Option("stonith-watchdog-timeout") is null)
+        else if (!files.FenceDevices.Any() && files.FindOption("stonith-watchdog-timeout") is null)
             yield return Finding.Error(
-                Place(files),
+                FindResourcesElement(files),
                 "fencing is required, but there is no fence device: the cluster starts nothing",
                 "add a primitive of class stonith, such as fence_ipmilan");
     }
 
-    private static XObject Place(ClusterFiles files) => files.Whole.Element("resources") ?? files.Whole;
+    private static XObject FindResourcesElement(ClusterFiles files) =>
+        files.Configuration.Element("resources") ?? files.Configuration;
 }

@@ -10,10 +10,11 @@ internal static class NoStartupFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (!files.IsOn("stonith-enabled", otherwise: true) || files.IsOn("startup-fencing", otherwise: true))
+        if (!files.IsOptionTrue("stonith-enabled", defaultValue: true)
+            || files.IsOptionTrue("startup-fencing", defaultValue: true))
             yield break;
         yield return Finding.Warning(
-            files.Option("startup-fencing") ?? files.Whole,
+            files.FindOption("startup-fencing") ?? files.Configuration,
             "a node that is not seen after a boot counts as off, although it may run the resources",
             "set startup-fencing=true");
     }

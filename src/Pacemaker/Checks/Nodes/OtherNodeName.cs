@@ -11,7 +11,7 @@ internal static class OtherNodeName
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         if (files.Corosync is not { } corosync || files.Members.Count == 0) yield break;
-        var known = files.Members.Select(node => ClusterFiles.Text(node, "uname")).ToList();
+        var known = files.Members.Select(node => ClusterFiles.GetAttribute(node, "uname")).ToList();
         foreach (var node in corosync.Nodes)
             if (node["name"] is { } name && !known.Contains(name, StringComparer.OrdinalIgnoreCase))
                 yield return corosync.Warning(

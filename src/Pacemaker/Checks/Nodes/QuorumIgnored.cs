@@ -10,11 +10,12 @@ internal static class QuorumIgnored
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        if (files.Option("no-quorum-policy") is not { } policy || ClusterFiles.Text(policy, "value") != "ignore")
+        if (files.FindOption("no-quorum-policy") is not { } policy
+            || ClusterFiles.GetAttribute(policy, "value") != "ignore")
             yield break;
         var needsTwoNode = files.Members.Count == 2
-            && files.Corosync?.Section("quorum")?["two_node"] != "1"
-            && files.Corosync?.Section("device") is null;
+            && files.Corosync?.FindSection("quorum")?["two_node"] != "1"
+            && files.Corosync?.FindSection("device") is null;
         var remedy = needsTwoNode
             ? "set two_node: 1 in corosync.conf, and no-quorum-policy=stop"
             : "set no-quorum-policy=stop";

@@ -10,7 +10,7 @@ internal static class AsynchronousReplication
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from database in files.Primitives
-        where files.TypeOf(database) == "pgsql" && files.Parameter(database, "rep_mode") == "async"
+        where files.TypeOf(database) == "pgsql" && files.FindParameterValue(database, "rep_mode") == "async"
         select Finding.Warning(
             database,
             $"with rep_mode=async a failover of '{ClusterFiles.IdOf(database)}' loses writes that were acknowledged",

@@ -17,7 +17,7 @@ internal static class ClusterFileSystem
         var dlms = model.Primitives
             .Where(each => each is { Type: "controld" or "dlm" or "dlm.service", IsCloned: true }).ToList();
         // 'waits' tells whether the orders make the start of the mount wait for the start of the DLM.
-        foreach (var (mount, waits) in model.PlannedOrder.Test(mounts, each => new(dlms, "start", each, "start")))
+        foreach (var (mount, waits) in model.PlannedOrder.CheckWaits(mounts, each => new(dlms, "start", each, "start")))
         {
             var site = new MistakeSite(mount);
             if (mount.Parameter("options")?.Split(',').Contains("lockproto=lock_nolock") == true)
@@ -32,7 +32,7 @@ internal static class ClusterFileSystem
                 yield return Mistake.Warning(
                     site, $"no order makes '{mount.Id}' wait for '{dlms[0].Id}', so its start and its stop can fail",
                     "order its clone after that of the DLM, and colocate it with that");
-            if (model.Option("no-quorum-policy") is null or "stop" or "demote")
+            if (model.FindOption("no-quorum-policy") is null or "stop" or "demote")
                 yield return Mistake.Warning(
                     site, $"without quorum the stop of '{mount.Id}' hangs, because the DLM grants no lock",
                     "set no-quorum-policy to freeze");

@@ -10,10 +10,10 @@ internal static class DuplicateMonitor
 
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
         from resource in model.Primitives
-        from same in resource.Monitors.GroupBy(monitor => monitor.IntervalMs)
-        where same.Key > 0 && same.Count() > 1
+        from sameInterval in resource.Monitors.GroupBy(monitor => monitor.IntervalMs)
+        where sameInterval.Key > 0 && sameInterval.Count() > 1
         select Mistake.Error(
-            new(resource) { Operation = same.Last() },
+            new(resource) { Operation = sameInterval.Last() },
             $"'{resource.Id}' has two monitors with the same interval, so neither of them runs",
             "change one interval, for instance by a second");
 }

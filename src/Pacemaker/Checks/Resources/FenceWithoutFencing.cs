@@ -7,10 +7,10 @@ internal static class FenceWithoutFencing
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from resource in files.Primitives
-        where !files.IsOn("stonith-enabled", otherwise: true)
-        from operation in files.Operations(resource)
-        where ClusterFiles.Text(operation, "on-fail") == "fence"
-        let action = ClusterFiles.Text(operation, "name")
+        where !files.IsOptionTrue("stonith-enabled", defaultValue: true)
+        from operation in files.GetOperations(resource)
+        where ClusterFiles.GetAttribute(operation, "on-fail") == "fence"
+        let action = ClusterFiles.GetAttribute(operation, "name")
         select Finding.Error(
             operation,
             $"a failed {action} of '{ClusterFiles.IdOf(resource)}' is to fence its node, but fencing is off",

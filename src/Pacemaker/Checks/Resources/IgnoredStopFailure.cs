@@ -16,5 +16,5 @@ internal static class IgnoredStopFailure
                 new(resource) { Operation = operation },
                 $"if '{resource.Id}' cannot be stopped, it is started a second time on another node",
                 "set on-fail=\"fence\", or leave it out")
-            .InClusterFile("remove 'stop' from its 'on-fail'");
+            .WithClusterFileRemedy("remove 'stop' from its 'on-fail'");
 }

@@ -10,20 +10,20 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class MissingNotify
 {
-    private static readonly string[] Agents =
+    private static readonly string[] AgentsThatNeedNotify =
         ["redis", "drbd", "mysql", "mariadb", "pgsql", "pgsqlms", "rabbitmq-server-ha", "conntrackd"];
 
     public static Check Check { get; } = new("missing-notify", Find);
 
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
         from resource in model.Primitives
-        where Agents.Contains(resource.Type) && resource.IsPromotable
+        where AgentsThatNeedNotify.Contains(resource.Type) && resource.IsPromotable
         let owner = resource.IsCloned ? resource.Outermost : resource
-        where !owner.IsOn("notify") && !Written.IsTrue(resource.Parameter("ignore_missing_notifications") ?? "")
+        where !owner.IsMetaTrue("notify") && !Written.IsTrue(resource.Parameter("ignore_missing_notifications") ?? "")
         select Mistake.Error(
                 new(owner),
                 $"'{resource.Id}' is promotable without notify, which the agent {resource.Type} needs to follow a "
                 + "change of the primary",
                 $"set the meta attribute notify=true on '{owner.Id}'")
-            .InClusterFile("write 'notify: true' under 'clone'");
+            .WithClusterFileRemedy("write 'notify: true' under 'clone'");
 }

@@ -9,11 +9,11 @@ internal static class MissingParameter
 
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
         from resource in model.Primitives
-        from name in model.MetadataOf(resource)?.Required ?? []
+        from name in model.MetadataOf(resource)?.RequiredParameters ?? []
         where resource.Parameter(name) is null
         select Mistake.Error(
                 new(resource),
                 $"the agent {resource.Type} needs the parameter '{name}', which '{resource.Id}' does not have",
                 $"add <nvpair name=\"{name}\" value=\"...\"/> to its instance_attributes")
-            .InClusterFile("add it under 'params'");
+            .WithClusterFileRemedy("add it under 'params'");
 }

@@ -17,5 +17,5 @@ internal static class NoMonitor
                 new(resource),
                 $"'{resource.Id}' has no recurring monitor, so its failure goes unnoticed",
                 $"add <op name=\"monitor\" interval=\"{interval}\"/> to its operations")
-            .InClusterFile("write 'monitor: 10s'");
+            .WithClusterFileRemedy("write 'monitor: 10s'");
 }

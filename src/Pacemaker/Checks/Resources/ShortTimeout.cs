@@ -9,7 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class ShortTimeout
 {
-    private const string Default = "20s";
+    private const string PacemakerDefaultTimeout = "20s";
 
     private static readonly string[] Actions = ["start", "stop", "promote", "demote", "monitor"];
 
@@ -17,7 +17,7 @@ internal static class ShortTimeout
 
     private static IEnumerable<Mistake> Find(ClusterModel model)
     {
-        var general = model.Input.OperationDefaults.ValueOf("timeout") ?? Default;
+        var defaultTimeout = model.Input.OperationDefaults.ValueOf("timeout") ?? PacemakerDefaultTimeout;
         foreach (var resource in model.Primitives)
         {
             if (model.MetadataOf(resource) is not { } agent) continue;
@@ -30,28 +30,30 @@ internal static class ShortTimeout
                     [.. resource.Definition.Operations.Where(each => each.Name == action)];
                 if (operations.Length == 0 && action != "monitor") operations = [null];
                 foreach (var operation in operations)
-                    if (Compare(agent, resource, action, operation, general) is { } mistake)
+                    if (CheckTimeout(agent, resource, action, operation, defaultTimeout) is { } mistake)
                         yield return mistake;
             }
         }
     }
 
-    private static Mistake? Compare(
-        AgentMetadata agent, ModelResource resource, string action, OperationDefinition? operation, string general)
+    private static Mistake? CheckTimeout(
+        AgentMetadata agent, ModelResource resource, string action, OperationDefinition? operation,
+        string defaultTimeout)
     {
-        var actual = Written.Milliseconds(
+        var actualMs = Written.Milliseconds(
             operation?.Timeout ?? operation?.Meta.ValueOf("timeout") ?? operation?.Parameters.ValueOf("timeout")
-            ?? general);
-        if (agent.TimeoutOf(action, operation?.Role ?? Role.Unknown) is not { } least || actual >= least) return null;
+            ?? defaultTimeout);
+        if (agent.TimeoutOf(action, operation?.Role ?? Role.Unknown) is not { } recommendedMs
+            || actualMs >= recommendedMs) return null;
         return Mistake.Warning(
                 new(resource) { Operation = operation, Attribute = "timeout" },
-                $"{action} of '{resource.Id}' may take {Seconds(actual)}, and its agent asks for {Seconds(least)}",
+                $"{action} of '{resource.Id}' may take {FormatSeconds(actualMs)}, and its agent asks for {FormatSeconds(recommendedMs)}",
                 operation is null
-                    ? $"add <op name=\"{action}\" interval=\"0\" timeout=\"{Seconds(least)}\"/>"
-                    : $"set timeout=\"{Seconds(least)}\"")
-            .InClusterFile("raise its 'start-timeout', 'stop-timeout' or 'monitor-timeout'");
+                    ? $"add <op name=\"{action}\" interval=\"0\" timeout=\"{FormatSeconds(recommendedMs)}\"/>"
+                    : $"set timeout=\"{FormatSeconds(recommendedMs)}\"")
+            .WithClusterFileRemedy("raise its 'start-timeout', 'stop-timeout' or 'monitor-timeout'");
     }
 
-    private static string Seconds(long milliseconds) =>
+    private static string FormatSeconds(long milliseconds) =>
         (milliseconds / 1000).ToString(CultureInfo.InvariantCulture) + "s";
 }

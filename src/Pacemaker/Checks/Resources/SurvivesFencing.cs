@@ -15,7 +15,8 @@ internal static class SurvivesFencing
     {
         var devices = files.EnabledFenceDevices.ToList();
         var cutOnlyStorage = devices.TrueForAll(each => FencingScopes.Of(files.TypeOf(each)) == FencingScope.Storage);
-        if (devices.Count == 0 || !cutOnlyStorage || !files.IsOn("stonith-enabled", otherwise: true)) return [];
+        if (devices.Count == 0 || !cutOnlyStorage || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
+            return [];
         return from address in files.Primitives
                where Resource.IsAddressType(files.TypeOf(address)) && ClusterFiles.CloneOf(address) is null
                select Finding.Warning(

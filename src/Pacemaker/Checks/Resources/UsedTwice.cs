@@ -6,7 +6,7 @@ namespace Ocf.Pacemaker;
 internal static class UsedTwice
 {
     /// <summary>The agents, each with the parameter that names what only one resource may manage.</summary>
-    private static readonly (string Agent, string Parameter)[] Exclusive =
+    private static readonly (string Agent, string Parameter)[] ExclusiveParameters =
     [
         ("IPaddr2", "ip"), ("IPaddr", "ip"), ("IPv6addr", "ipv6addr"), ("Filesystem", "device"), ("LVM", "volgrpname"),
         ("LVM-activate", "vgname"), ("VirtualDomain", "config"), ("drbd", "drbd_resource"),
@@ -15,31 +15,31 @@ internal static class UsedTwice
     public static Check Check { get; } = new("used-twice", Find);
 
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
-        from kind in Exclusive
-        from same in model.Primitives.Where(each => each.Type == kind.Agent)
-            .GroupBy(each => each.Parameter(kind.Parameter))
-        where same.Key is not null
-        from pair in Overlaps([.. same])
+        from exclusive in ExclusiveParameters
+        from sharers in model.Primitives.Where(each => each.Type == exclusive.Agent)
+            .GroupBy(each => each.Parameter(exclusive.Parameter))
+        where sharers.Key is not null
+        from pair in FindOverlaps([.. sharers])
         select Mistake.Error(
             new(pair.Second),
-            $"'{pair.Second.Id}' has the same {kind.Parameter} as '{pair.First.Id}': {same.Key}",
+            $"'{pair.Second.Id}' has the same {exclusive.Parameter} as '{pair.First.Id}': {sharers.Key}",
             "use it in one resource, and bind others to that one with a colocation and an order");
 
     /// <summary>
     /// Pairs each user with an earlier one that it overlaps. Different logical volumes of one volume group do not
     /// overlap, but each of them overlaps the whole volume group.
     /// </summary>
-    private static IEnumerable<(ModelResource First, ModelResource Second)> Overlaps(List<ModelResource> users)
+    private static IEnumerable<(ModelResource First, ModelResource Second)> FindOverlaps(List<ModelResource> users)
     {
         // The key for a resource that names no logical volume, and so uses the whole volume group, device or address.
-        const string whole = "";
+        const string wholeKey = "";
         var byVolume = new Dictionary<string, ModelResource>(StringComparer.Ordinal);
         foreach (var user in users)
         {
-            var volume = user.Parameter("lvname") ?? whole;
-            var earlier = volume == whole
+            var volume = user.Parameter("lvname") ?? wholeKey;
+            var earlier = volume == wholeKey
                 ? users[0]
-                : byVolume.GetValueOrDefault(volume) ?? byVolume.GetValueOrDefault(whole);
+                : byVolume.GetValueOrDefault(volume) ?? byVolume.GetValueOrDefault(wholeKey);
             if (earlier is not null && earlier != user) yield return (earlier, user);
             byVolume.TryAdd(volume, user);
         }

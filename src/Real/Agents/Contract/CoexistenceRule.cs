@@ -6,56 +6,59 @@ namespace Ocf.Real;
 /// </summary>
 internal static class CoexistenceRule
 {
-    private const string Id = "two-at-once";
-    private const string Text = "Two resources run at once, and end apart";
+    private const string RuleId = "two-at-once";
+    private const string RuleText = "Two resources run at once, and end apart";
 
-    /// <param name="other">The parameters in which the second resource differs.</param>
+    /// <param name="overrides">The parameters in which the second resource differs.</param>
     public static async Task RunAsync(
-        Trial trial, TestedInstance first, IReadOnlyList<KeyValuePair<string, string>> other)
+        Trial trial, TestedInstance first, IReadOnlyList<KeyValuePair<string, string>> overrides)
     {
         if (trial.IsService)
         {
-            trial.Note(Id, Text, RuleVerdict.Skipped, "a service of the system is there once");
+            trial.ReportRule(RuleId, RuleText, RuleVerdict.Skipped, "a service of the system is there once");
             return;
         }
 
-        var second = new TestedInstance(first.Name + "-2", Merged(first.Parameters, other));
+        var second = new TestedInstance(first.Name + "-2", ApplyOverrides(first.Parameters, overrides));
         // The name of the first parameter of each unique group whose values are the same in both resources.
-        var same = trial.Description.Parameters
-            .Where(each => each.UniqueGroup != "" && IsGiven(first, each.Name))
+        var clashingNames = trial.Description.Parameters
+            .Where(each => each.UniqueGroup != "" && HasParameter(first, each.Name))
             .GroupBy(each => each.UniqueGroup)
-            .Where(group => group.All(each => ValueOf(first, each.Name) == ValueOf(second, each.Name)))
+            .Where(group => group.All(each => GetParameter(first, each.Name) == GetParameter(second, each.Name)))
             .Select(group => group.First().Name)
             .ToArray();
-        if (same.Length > 0)
+        if (clashingNames.Length > 0)
         {
-            var needed = string.Join(' ', same.Select(name => $"--other {name}=VALUE"));
-            trial.Note(Id, Text, RuleVerdict.Skipped, $"they cannot have the same {same[0]}; try {needed}");
+            var suggestedOptions = string.Join(' ', clashingNames.Select(name => $"--other {name}=VALUE"));
+            trial.ReportRule(RuleId, RuleText, RuleVerdict.Skipped,
+                $"they cannot have the same {clashingNames[0]}; try {suggestedOptions}");
             return;
         }
 
-        if (other.Count == 0 && first.Parameters.Count > 0)
+        if (overrides.Count == 0 && first.Parameters.Count > 0)
         {
             // Few agents declare all parameters that must be unique. Two databases need two folders, for example.
             const string why = "with the same parameters they may be one resource; try --other NAME=VALUE";
-            trial.Note(Id, Text, RuleVerdict.Skipped, why);
+            trial.ReportRule(RuleId, RuleText, RuleVerdict.Skipped, why);
             return;
         }
 
         // Stop the second resource first, to detect a stop that ends both.
         await trial.RunAsync(first, Step.Start);
-        await trial.HoldsAsync(Id, Text, second, Step.Start, Step.FindRunning, Step.Stop, Step.FindStopped);
-        await trial.HoldsAsync(
-            "one-left", "The first one has not noticed the second", first, Step.FindRunning, Step.Stop,
-            Step.FindStopped);
+        await trial.CheckRuleAsync(
+            RuleId, RuleText, second, Step.Start, Step.ExpectRunning, Step.Stop, Step.ExpectStopped);
+        await trial.CheckRuleAsync(
+            "one-left", "The first one has not noticed the second", first, Step.ExpectRunning, Step.Stop,
+            Step.ExpectStopped);
     }
 
-    private static KeyValuePair<string, string>[] Merged(
-        IReadOnlyList<KeyValuePair<string, string>> parameters, IReadOnlyList<KeyValuePair<string, string>> other) =>
-        [.. parameters.Where(each => !other.Any(instead => instead.Key == each.Key)), .. other];
+    private static KeyValuePair<string, string>[] ApplyOverrides(
+        IReadOnlyList<KeyValuePair<string, string>> parameters,
+        IReadOnlyList<KeyValuePair<string, string>> overrides) =>
+        [.. parameters.Where(each => !overrides.Any(replacement => replacement.Key == each.Key)), .. overrides];
 
-    private static bool IsGiven(TestedInstance resource, string name) => ValueOf(resource, name) is not null;
+    private static bool HasParameter(TestedInstance resource, string name) => GetParameter(resource, name) is not null;
 
-    private static string? ValueOf(TestedInstance resource, string name) =>
+    private static string? GetParameter(TestedInstance resource, string name) =>
         resource.Parameters.Where(each => each.Key == name).Select(each => each.Value).FirstOrDefault();
 }

@@ -24,20 +24,20 @@ public static class ContractTest
     {
         var trial = new Trial(bench, agent, resource, tell, stop);
         var first = new TestedInstance("ocf-test", resource.Parameters);
-        trial.Note(
+        trial.ReportRule(
             "meta-data", "The agent describes itself as the standard says",
             agent.Faults.Count == 0 ? RuleVerdict.Held : RuleVerdict.Failed, string.Join("; ", agent.Faults));
 
-        var probe = await trial.RunAsync(first, Step.FindStopped);
+        var probe = await trial.RunAsync(first, Step.ExpectStopped);
         if (probe.HasExited(AgentVerdict.NotInstalled))
         {
-            trial.Note(Installed, "What the agent needs is installed", RuleVerdict.Failed, $"monitor: {probe}");
+            trial.ReportRule(Installed, "What the agent needs is installed", RuleVerdict.Failed, $"monitor: {probe}");
             return trial.Results;
         }
 
         // Abort if the resource is already running, because the test must not stop it.
-        const string idle = "The resource does not run before its first start";
-        if (!await trial.HoldsAsync("not-running", idle, first, Step.FindStopped)) return trial.Results;
+        const string notRunningText = "The resource does not run before its first start";
+        if (!await trial.CheckRuleAsync("not-running", notRunningText, first, Step.ExpectStopped)) return trial.Results;
         try
         {
             var hasStarted = await LifecycleRules.RunAsync(trial, first);

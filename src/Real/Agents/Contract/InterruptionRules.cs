@@ -8,18 +8,18 @@ namespace Ocf.Real;
 /// </summary>
 internal static class InterruptionRules
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan MinKillDelay = TimeSpan.FromMilliseconds(2);
 
     public static async Task RunAsync(Trial trial, TestedInstance resource)
     {
         await InterruptAsync(trial, resource, Step.Start, Step.Stop);
-        await trial.HoldsAsync(
+        await trial.CheckRuleAsync(
             "start-killed", "A stop cleans up after a start that was killed half-way", resource, Step.Stop,
-            Step.FindStopped);
+            Step.ExpectStopped);
         await trial.RunAsync(resource, Step.Start);
         await InterruptAsync(trial, resource, Step.Stop, Step.Start);
-        await trial.HoldsAsync(
-            "stop-killed", "A second stop ends what a killed one left", resource, Step.Stop, Step.FindStopped);
+        await trial.CheckRuleAsync(
+            "stop-killed", "A second stop ends what a killed one left", resource, Step.Stop, Step.ExpectStopped);
     }
 
     /// <summary>
@@ -28,9 +28,9 @@ internal static class InterruptionRules
     /// </summary>
     private static async Task InterruptAsync(Trial trial, TestedInstance resource, Step step, Step undo)
     {
-        for (var limit = trial.LongestOf(step.Action) / 2; limit > Shortest; limit /= 2)
+        for (var killDelay = trial.GetLongestDuration(step.Action) / 2; killDelay > MinKillDelay; killDelay /= 2)
         {
-            var run = await trial.RunAsync(resource, step, limit);
+            var run = await trial.RunAsync(resource, step, killDelay);
             if (run.Outcome != AgentOutcome.Exited) return;
             await trial.RunAsync(resource, undo);
         }

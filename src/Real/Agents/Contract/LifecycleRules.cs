@@ -10,34 +10,34 @@ internal static class LifecycleRules
     public static async Task<bool> RunAsync(Trial trial, TestedInstance resource)
     {
         if (trial.Description.Offers("validate-all"))
-            await trial.HoldsAsync(
-                "validate-all", "It accepts these parameters", resource, Step.Succeed("validate-all"));
-        await trial.HoldsAsync(
-            "stop-stopped", "A stop of what does not run succeeds", resource, Step.Stop, Step.FindStopped);
-        var roles = trial.HasRoles ? ", unpromoted" : "";
-        var hasStarted = await trial.HoldsAsync(
-            "start", $"A start ends when the resource runs{roles}", resource, Step.Start, Step.FindRunning);
+            await trial.CheckRuleAsync(
+                "validate-all", "It accepts these parameters", resource, Step.ExpectSuccess("validate-all"));
+        await trial.CheckRuleAsync(
+            "stop-stopped", "A stop of what does not run succeeds", resource, Step.Stop, Step.ExpectStopped);
+        var roleSuffix = trial.HasRoles ? ", unpromoted" : "";
+        var hasStarted = await trial.CheckRuleAsync(
+            "start", $"A start ends when the resource runs{roleSuffix}", resource, Step.Start, Step.ExpectRunning);
         if (!hasStarted)
         {
-            await trial.HoldsAsync(
-                "stop-failed", "A stop cleans up after a failed start", resource, Step.Stop, Step.FindStopped);
+            await trial.CheckRuleAsync(
+                "stop-failed", "A stop cleans up after a failed start", resource, Step.Stop, Step.ExpectStopped);
             return false;
         }
 
-        await trial.HoldsAsync(
+        await trial.CheckRuleAsync(
             "start-started", "A start of what runs succeeds and changes nothing", resource, Step.Start,
-            Step.FindRunning);
+            Step.ExpectRunning);
         const int notImplemented = 3;
-        await trial.HoldsAsync(
+        await trial.CheckRuleAsync(
             "unknown-action", "An action that it does not know is answered with 3", resource,
-            new Step("ocf-unknown-action", notImplemented), Step.FindRunning);
+            new Step("ocf-unknown-action", notImplemented), Step.ExpectRunning);
         foreach (var action in (string[])["reload", "reload-agent", "notify"])
             if (trial.Description.Offers(action))
-                await trial.HoldsAsync(
-                    action, $"The resource runs on through a {action}", resource, Step.Succeed(action),
-                    Step.FindRunning);
-        await trial.HoldsAsync(
-            "stop", "A stop ends when nothing runs", resource, Step.Stop, Step.FindStopped);
+                await trial.CheckRuleAsync(
+                    action, $"The resource runs on through a {action}", resource, Step.ExpectSuccess(action),
+                    Step.ExpectRunning);
+        await trial.CheckRuleAsync(
+            "stop", "A stop ends when nothing runs", resource, Step.Stop, Step.ExpectStopped);
         return true;
     }
 }

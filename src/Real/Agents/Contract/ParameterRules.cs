@@ -14,12 +14,12 @@ internal static class ParameterRules
         foreach (var parameter in trial.Description.Parameters)
         {
             if (!parameter.IsRequired || parameter.Default is not (null or "")) continue;
-            var without = resource with
+            var incomplete = resource with
             {
                 Parameters = [.. resource.Parameters.Where(each => each.Key != parameter.Name)],
             };
-            await trial.HoldsAsync(
-                $"without-{parameter.Name}", $"It refuses to do without {parameter.Name}", without,
+            await trial.CheckRuleAsync(
+                $"without-{parameter.Name}", $"It refuses to do without {parameter.Name}", incomplete,
                 new Step(action, AgentVerdict.InvalidHere, AgentVerdict.NotConfigured));
         }
     }

@@ -11,11 +11,12 @@ internal sealed record TestedInstance(string Name, IReadOnlyList<KeyValuePair<st
 /// </summary>
 /// <param name="report">Called with the result of each rule as soon as it is known.</param>
 internal sealed class Trial(
-    AgentBench bench, DescribedAgent agent, TestedResource resource, Action<RuleResult> report, CancellationToken stop)
+    AgentBench bench, DescribedAgent agent, TestedResource resource, Action<RuleResult> report,
+    CancellationToken cancellation)
 {
     private readonly List<RuleResult> _results = [];
-    private readonly List<TestedInstance> _touched = [];
-    private readonly Dictionary<string, TimeSpan> _longest = [];
+    private readonly List<TestedInstance> _startedInstances = [];
+    private readonly Dictionary<string, TimeSpan> _longestDurations = [];
 
     public IReadOnlyList<RuleResult> Results => _results;
 
@@ -36,49 +37,49 @@ internal sealed class Trial(
     /// </summary>
     /// <param name="id">The name of the rule.</param>
     /// <param name="text">The rule.</param>
-    public async Task<bool> HoldsAsync(string id, string text, TestedInstance instance, params Step[] steps)
+    public async Task<bool> CheckRuleAsync(string id, string text, TestedInstance instance, params Step[] steps)
     {
-        var began = Stopwatch.GetTimestamp();
+        var startedAt = Stopwatch.GetTimestamp();
         foreach (var step in steps)
         {
             var run = await RunAsync(instance, step);
-            if (run.HasExited(step.Codes)) continue;
-            var detail = $"{step.Action}: {run}, expected {InWords(step.Codes)}";
-            Report(new RuleResult(id, text, RuleVerdict.Failed, detail, Stopwatch.GetElapsedTime(began)));
+            if (run.HasExited(step.ExpectedCodes)) continue;
+            var detail = $"{step.Action}: {run}, expected {FormatCodes(step.ExpectedCodes)}";
+            Report(new RuleResult(id, text, RuleVerdict.Failed, detail, Stopwatch.GetElapsedTime(startedAt)));
             return false;
         }
 
-        Report(new RuleResult(id, text, RuleVerdict.Held, Detail: "", Stopwatch.GetElapsedTime(began)));
+        Report(new RuleResult(id, text, RuleVerdict.Held, Detail: "", Stopwatch.GetElapsedTime(startedAt)));
         return true;
     }
 
     /// <summary>Reports the result of a rule that was decided without running a step.</summary>
-    public void Note(string id, string text, RuleVerdict verdict, string detail) =>
+    public void ReportRule(string id, string text, RuleVerdict verdict, string detail) =>
         Report(new RuleResult(id, text, verdict, detail, TimeSpan.Zero));
 
     /// <summary>Returns the longest duration of a successful run of that action.</summary>
-    public TimeSpan LongestOf(string action) => _longest.GetValueOrDefault(action);
+    public TimeSpan GetLongestDuration(string action) => _longestDurations.GetValueOrDefault(action);
 
     /// <summary>Runs one step without judging its result.</summary>
     /// <param name="endAfter">Kills the agent after that time; null to let it end by itself.</param>
     public async Task<AgentRun> RunAsync(TestedInstance instance, Step step, TimeSpan? endAfter = null)
     {
-        stop.ThrowIfCancellationRequested();
-        if (step.Action == "start" && !_touched.Contains(instance)) _touched.Add(instance);
-        var run = await bench.RunAsync(CallOf(instance, step, endAfter));
-        if (run.HasExited(AgentVerdict.Success) && run.Took > LongestOf(step.Action))
-            _longest[step.Action] = run.Took;
+        cancellation.ThrowIfCancellationRequested();
+        if (step.Action == "start" && !_startedInstances.Contains(instance)) _startedInstances.Add(instance);
+        var run = await bench.RunAsync(CreateInvocation(instance, step, endAfter));
+        if (run.HasExited(AgentVerdict.Success) && run.Took > GetLongestDuration(step.Action))
+            _longestDurations[step.Action] = run.Took;
         return run;
     }
 
     /// <summary>Stops whatever may still be active, also after Ctrl-C.</summary>
     public async Task CleanUpAsync()
     {
-        foreach (var instance in _touched)
-            await bench.RunAsync(CallOf(instance, Step.Stop, endAfter: null));
+        foreach (var instance in _startedInstances)
+            await bench.RunAsync(CreateInvocation(instance, Step.Stop, endAfter: null));
     }
 
-    private AgentInvocation CallOf(TestedInstance instance, Step step, TimeSpan? endAfter)
+    private AgentInvocation CreateInvocation(TestedInstance instance, Step step, TimeSpan? endAfter)
     {
         var clone = HasRoles
             ? new CloneOptions(Max: 1, PromotedMax: 1, IsInterleaved: false, IsOrdered: false) { Notifies = true }
@@ -93,8 +94,8 @@ internal sealed class Trial(
             "start" or "stop" or "promote" or "demote" when HasRoles => new(IsBefore: true, step.Action, [self]),
             _ => null,
         };
-        var limit = resource.Timeout ?? Description.TimeoutOf(step.Action) ?? AgentBench.UsualTimeout;
-        return new AgentInvocation(agent.Agent, instance.Name, step.Action, limit)
+        var timeout = resource.Timeout ?? Description.TimeoutOf(step.Action) ?? AgentBench.UsualTimeout;
+        return new AgentInvocation(agent.Agent, instance.Name, step.Action, timeout)
         {
             Parameters = instance.Parameters,
             Interval = step.Interval,
@@ -110,5 +111,5 @@ internal sealed class Trial(
         report(result);
     }
 
-    private static string InWords(int[] codes) => string.Join(" or ", codes);
+    private static string FormatCodes(int[] codes) => string.Join(" or ", codes);
 }

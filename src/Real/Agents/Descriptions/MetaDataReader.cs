@@ -8,9 +8,9 @@ namespace Ocf.Real;
 /// <summary>Parses the meta-data XML of a resource agent, and reports what is wrong with it.</summary>
 internal static partial class MetaDataReader
 {
-    private static readonly string[] Mandatory = ["start", "stop", "monitor", "meta-data"];
+    private static readonly string[] MandatoryActions = ["start", "stop", "monitor", "meta-data"];
 
-    private static readonly string[] Types = ["string", "integer", "boolean", "select"];
+    private static readonly string[] ParameterTypes = ["string", "integer", "boolean", "select"];
 
     /// <summary>Parses the meta-data, and checks it against the standard.</summary>
     /// <param name="text">The output of the agent's <c>meta-data</c> action.</param>
@@ -25,25 +25,27 @@ internal static partial class MetaDataReader
             return null;
         }
 
-        faults.AddRange(MetaDataSchema.FaultsOf(root));
-        XElement[] parameters = [.. Within(root, "parameters", "parameter")];
-        XElement[] actions = [.. Within(root, "actions", "action")];
-        foreach (var action in Mandatory)
-            if (!actions.Any(each => Text(each, "name") == action))
+        faults.AddRange(MetaDataSchema.FindFaults(root));
+        XElement[] parameters = [.. GetItems(root, "parameters", "parameter")];
+        XElement[] actions = [.. GetItems(root, "actions", "action")];
+        foreach (var action in MandatoryActions)
+            if (!actions.Any(each => GetAttribute(each, "name") == action))
                 faults.Add($"the action {action} is missing");
-        foreach (var twice in parameters.GroupBy(each => Text(each, "name")).Where(group => group.Count() > 1))
-            faults.Add(MetaDataSchema.At(twice.Last(), $"the parameter {twice.Key} is there twice"));
+        foreach (var duplicates in parameters.GroupBy(each => GetAttribute(each, "name"))
+            .Where(group => group.Count() > 1))
+            faults.Add(
+                MetaDataSchema.WithLineNumber(duplicates.Last(), $"the parameter {duplicates.Key} is there twice"));
         var version = root.Element("version")?.Value.Trim() ?? "1.0";
-        var foreign = version.Split('.')[0] == "1"
+        var versionFault = version.Split('.')[0] == "1"
             ? null
             : $"it follows version {version} of the standard, and this program follows 1.1";
-        if (foreign is not null) faults.Add(foreign);
+        if (versionFault is not null) faults.Add(versionFault);
         return new AgentDescription(
-            Text(root, "version"),
-            OneLine(LocalizedText(root, "shortdesc")),
-            Paragraphs(LocalizedText(root, "longdesc")),
+            GetAttribute(root, "version"),
+            ToSingleLine(GetLocalizedText(root, "shortdesc")),
+            NormalizeParagraphs(GetLocalizedText(root, "longdesc")),
             [.. parameters.Select(each => ReadParameter(each, faults))],
-            [.. actions.Select(each => ReadAction(each, faults))]) { VersionFault = foreign };
+            [.. actions.Select(each => ReadAction(each, faults))]) { VersionFault = versionFault };
     }
 
     private static XElement? TryParse(string text, List<string> faults)
@@ -57,50 +59,53 @@ internal static partial class MetaDataReader
         }
         catch (XmlException fault)
         {
-            faults.Add(text.Trim() == "" ? "it prints nothing" : $"it prints no XML: {PlainText.Line(fault.Message)}");
+            faults.Add(
+                text.Trim() == "" ? "it prints nothing" : $"it prints no XML: {PlainText.CleanLine(fault.Message)}");
             return null;
         }
     }
 
     private static AgentParameter ReadParameter(XElement element, List<string> faults)
     {
-        var name = Text(element, "name");
-        if (!ParameterName().IsMatch(name))
-            faults.Add(MetaDataSchema.At(element, $"'{name}' cannot be the name of a parameter"));
+        var name = GetAttribute(element, "name");
+        if (!ParameterNamePattern().IsMatch(name))
+            faults.Add(MetaDataSchema.WithLineNumber(element, $"'{name}' cannot be the name of a parameter"));
         var content = element.Element("content");
-        var type = content is null ? "string" : Text(content, "type");
-        if (!Types.Contains(type))
-            faults.Add(MetaDataSchema.At(element, $"{name} has the unknown type '{type}'"));
-        var group = Text(element, "unique-group");
+        var type = content is null ? "string" : GetAttribute(content, "type");
+        if (!ParameterTypes.Contains(type))
+            faults.Add(MetaDataSchema.WithLineNumber(element, $"{name} has the unknown type '{type}'"));
+        var group = GetAttribute(element, "unique-group");
         // The older attribute "unique" puts a parameter into a group of its own.
         if (group == "" && IsSet(element, "unique")) group = name;
         return new AgentParameter(
-            name, OneLine(LocalizedText(element, "shortdesc")), Paragraphs(LocalizedText(element, "longdesc")), type,
-            [.. content?.Elements("option").Select(each => Text(each, "value")) ?? []],
+            name, ToSingleLine(GetLocalizedText(element, "shortdesc")),
+            NormalizeParagraphs(GetLocalizedText(element, "longdesc")), type,
+            [.. content?.Elements("option").Select(each => GetAttribute(each, "value")) ?? []],
             content?.Attribute("default")?.Value,
             IsSet(element, "required"),
             group,
             IsSet(element, "reloadable"),
             element.Element("deprecated") is not null)
         {
-            ReplacedWith = [.. Within(element, "deprecated", "replaced-with").Select(each => Text(each, "name"))],
+            ReplacedWith =
+                [.. GetItems(element, "deprecated", "replaced-with").Select(each => GetAttribute(each, "name"))],
         };
     }
 
     private static AdvertisedAction ReadAction(XElement element, List<string> faults)
     {
         return new AdvertisedAction(
-            Text(element, "name"), Span("timeout"), Span("interval"),
-            int.TryParse(Text(element, "depth"), CultureInfo.InvariantCulture, out var depth) ? depth : 0,
-            Text(element, "role"));
+            GetAttribute(element, "name"), ReadDuration("timeout"), ReadDuration("interval"),
+            int.TryParse(GetAttribute(element, "depth"), CultureInfo.InvariantCulture, out var depth) ? depth : 0,
+            GetAttribute(element, "role"));
 
-        TimeSpan? Span(string attribute)
+        TimeSpan? ReadDuration(string attribute)
         {
-            var text = Text(element, attribute);
+            var text = GetAttribute(element, attribute);
             if (text == "") return null;
-            if (Duration().Match(text.Trim()) is not { Success: true } match)
+            if (DurationPattern().Match(text.Trim()) is not { Success: true } match)
             {
-                faults.Add(MetaDataSchema.At(element, $"{attribute}=\"{text}\" is no length of time"));
+                faults.Add(MetaDataSchema.WithLineNumber(element, $"{attribute}=\"{text}\" is no length of time"));
                 return null;
             }
 
@@ -115,36 +120,37 @@ internal static partial class MetaDataReader
         }
     }
 
-    private static IEnumerable<XElement> Within(XElement root, string list, string item) =>
+    private static IEnumerable<XElement> GetItems(XElement root, string list, string item) =>
         root.Elements(list).Elements(item);
 
-    private static string Text(XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
+    private static string GetAttribute(XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
 
     private static bool IsSet(XElement element, string attribute) =>
-        Text(element, attribute).ToLowerInvariant() is "1" or "true" or "yes";
+        GetAttribute(element, attribute).ToLowerInvariant() is "1" or "true" or "yes";
 
     /// <summary>
     /// Returns the text of a child element. It may exist in several languages, of which English is preferred.
     /// </summary>
-    private static string LocalizedText(XElement element, string name)
+    private static string GetLocalizedText(XElement element, string name)
     {
-        XElement[] all = [.. element.Elements(name)];
-        var english = all.FirstOrDefault(each => Text(each, "lang").StartsWith("en", StringComparison.Ordinal));
-        return (english ?? all.FirstOrDefault())?.Value ?? "";
+        XElement[] translations = [.. element.Elements(name)];
+        var english =
+            translations.FirstOrDefault(each => GetAttribute(each, "lang").StartsWith("en", StringComparison.Ordinal));
+        return (english ?? translations.FirstOrDefault())?.Value ?? "";
     }
 
     /// <summary>Replaces each run of white space with one space.</summary>
-    private static string OneLine(string text) =>
+    private static string ToSingleLine(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private static string Paragraphs(string text) =>
-        string.Join("\n\n", EmptyLines().Split(text.Trim()).Select(OneLine).Where(each => each != ""));
+    private static string NormalizeParagraphs(string text) =>
+        string.Join("\n\n", EmptyLines().Split(text.Trim()).Select(ToSingleLine).Where(each => each != ""));
 
     [GeneratedRegex("^[A-Za-z_][A-Za-z0-9_]*$")]
-    private static partial Regex ParameterName();
+    private static partial Regex ParameterNamePattern();
 
     [GeneratedRegex(@"^(\d+(?:\.\d+)?)\s*(|s|sec|ms|msec|m|min|h|hr)$")]
-    private static partial Regex Duration();
+    private static partial Regex DurationPattern();
 
     [GeneratedRegex(@"\n\s*\n")]
     private static partial Regex EmptyLines();

@@ -18,21 +18,22 @@ public static class ParameterCheck
         IReadOnlyList<KeyValuePair<string, string>> given,
         Func<string, IEnumerable<string>, string?>? nearest = null)
     {
-        if (agent.VersionFault is { } foreign) yield return foreign;
+        if (agent.VersionFault is { } versionFault) yield return versionFault;
         string[] names = [.. given.Select(each => ParameterName.ForAgent(each.Key))];
         foreach (var name in names)
         {
             if (agent.Parameters.Any(each => each.Name == name)) continue;
-            var near = nearest?.Invoke(name, agent.Parameters.Select(each => each.Name));
-            yield return $"there is no parameter '{name}'" + (near is null ? "" : $"; did you mean '{near}'?");
+            var suggestion = nearest?.Invoke(name, agent.Parameters.Select(each => each.Name));
+            yield return $"there is no parameter '{name}'"
+                + (suggestion is null ? "" : $"; did you mean '{suggestion}'?");
         }
 
-        foreach (var missing in agent.Parameters)
+        foreach (var parameter in agent.Parameters)
         {
-            var needsValue = missing.IsRequired && string.IsNullOrEmpty(missing.Default);
-            if (!needsValue || names.Contains(missing.Name)) continue;
-            yield return $"the parameter '{missing.Name}' is missing" +
-                (missing.ShortText == "" ? "" : $": {missing.ShortText}");
+            var needsValue = parameter.IsRequired && string.IsNullOrEmpty(parameter.Default);
+            if (!needsValue || names.Contains(parameter.Name)) continue;
+            yield return $"the parameter '{parameter.Name}' is missing" +
+                (parameter.ShortText == "" ? "" : $": {parameter.ShortText}");
         }
     }
 
@@ -44,9 +45,9 @@ public static class ParameterCheck
         AgentDescription agent, IReadOnlyList<KeyValuePair<string, string>> given) =>
         from each in given
         join parameter in agent.Parameters on each.Key equals parameter.Name
-        let wanted = WantedInsteadOf(each.Value, parameter)
-        where wanted is not null
-        select $"{each.Key}={each.Value}: the agent wants {wanted}";
+        let expectation = DescribeTypeMismatch(each.Value, parameter)
+        where expectation is not null
+        select $"{each.Key}={each.Value}: the agent wants {expectation}";
 
     /// <summary>
     /// Returns the groups of parameters that must be unique, but are equal in two resources of the agent.
@@ -55,13 +56,13 @@ public static class ParameterCheck
         AgentDescription agent,
         IReadOnlyList<KeyValuePair<string, string>> one,
         IReadOnlyList<KeyValuePair<string, string>> other) =>
-        from names in UniqueGroupsOf(agent)
-        let own = one.Where(each => names.Contains(each.Key)).ToHashSet()
-        where own.Count > 0 && own.SetEquals(other.Where(each => names.Contains(each.Key)))
+        from names in GetUniqueGroups(agent)
+        let firstValues = one.Where(each => names.Contains(each.Key)).ToHashSet()
+        where firstValues.Count > 0 && firstValues.SetEquals(other.Where(each => names.Contains(each.Key)))
         select string.Join(" and ", names);
 
     /// <summary>Returns the parameter names of each group whose values must be unique among resources.</summary>
-    internal static IEnumerable<IEnumerable<string>> UniqueGroupsOf(AgentDescription agent) =>
+    internal static IEnumerable<IEnumerable<string>> GetUniqueGroups(AgentDescription agent) =>
         from parameter in agent.Parameters
         where parameter.UniqueGroup != ""
         group parameter.Name by parameter.UniqueGroup;
@@ -75,7 +76,7 @@ public static class ParameterCheck
             + (parameter.ReplacedWith.Count == 0 ? "" : $"; use '{string.Join("', '", parameter.ReplacedWith)}'");
 
     /// <summary>Describes the values that the parameter's type allows; null if the value is one of them.</summary>
-    private static string? WantedInsteadOf(string value, AgentParameter parameter) => parameter.Type switch
+    private static string? DescribeTypeMismatch(string value, AgentParameter parameter) => parameter.Type switch
     {
         "integer" when !long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _) =>
             "a whole number",

@@ -97,7 +97,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     private object? Ask(Fact fact, Argument[] arguments)
     {
         var scope = new Scope(truth, LoopNode: default);
-        return fact.Make(arguments, "") switch
+        return fact.CreateNode(arguments, "") switch
         {
             BooleanNode holds => holds.Holds(scope),
             NumberNode number => (object?)number.Value(scope) ?? number.Bounds(scope),

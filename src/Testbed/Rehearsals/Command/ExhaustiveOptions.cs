@@ -9,61 +9,64 @@ internal sealed class ExhaustiveOptions
     private const int DefaultFaults = 2;
 
     /// <summary>Each further fault multiplies the runs by several hundred.</summary>
-    private const int MostFaults = 3;
+    private const int MaxFaults = 3;
 
     private readonly Option<bool> _exhaustive = new("--exhaustive")
     {
         Description = "Try every sequence of faults and commands, at every transition of a recovery (default seed: 1)",
     };
 
-    private readonly Option<int?> _faults = NumberOption.Optional(
+    private readonly Option<int?> _faults = NumberOption.CreateOptional(
         "--faults", "N", $"With --exhaustive: the most faults in a sequence (default: {DefaultFaults})",
-        most: MostFaults);
+        max: MaxFaults);
 
     private readonly Option<bool> _full = new("--full")
     {
         Description = "With --exhaustive: use no symmetry, strike at each node's own transitions, and wait longer",
     };
 
-    private readonly Option<Shard> _shard = Shard.Option();
+    private readonly Option<Shard> _shard = Shard.CreateOption();
 
-    private readonly Option<int?> _jobs = NumberOption.Optional(
+    private readonly Option<int?> _jobs = NumberOption.CreateOptional(
         "--jobs", "N", "With --exhaustive: runs at the same time (default: one for each processor)");
 
     public void AddTo(Command command, ReportOptions output)
     {
         _shard.Description = "With --exhaustive: take part I of N; 'ocf sim merge' puts the results together";
         _jobs.Aliases.Add("-j");
-        Option[] own = [_faults, _full, _shard, _jobs];
-        foreach (var option in own.Prepend(_exhaustive)) command.Add(option);
+        Option[] dependentOptions = [_faults, _full, _shard, _jobs];
+        foreach (var option in dependentOptions.Prepend(_exhaustive)) command.Add(option);
         command.Validators.Add(result =>
         {
             if (result.GetResult(_exhaustive) is { Implicit: false } && result.GetValue(_exhaustive))
-                output.RefuseForMatrix(result, isShard: result.GetResult(_shard) is { Implicit: false });
-            else if (Array.Find(own, each => result.GetResult(each) is { Implicit: false }) is { } given)
-                result.AddError($"{given.Name} needs --exhaustive");
+                output.ValidateForExhaustive(result, isShard: result.GetResult(_shard) is { Implicit: false });
+            else if (Array.Find(dependentOptions, each => result.GetResult(each) is { Implicit: false })
+                is { } specified)
+                result.AddError($"{specified.Name} needs --exhaustive");
         });
     }
 
     public bool IsChosen(ParseResult parsed) => parsed.GetValue(_exhaustive);
 
-    public int Jobs(ParseResult parsed) => parsed.GetValue(_jobs) ?? Environment.ProcessorCount;
+    public int GetJobs(ParseResult parsed) => parsed.GetValue(_jobs) ?? Environment.ProcessorCount;
 
     /// <summary>Runs the exhaustive rehearsal, or this shard of it.</summary>
     /// <exception cref="CommandFailure">No service runs, or the cluster is too large.</exception>
     public FaultMatrix Search(
-        ParseResult parsed, RehearsedInput input, KnownTimes known, SeedSet seeds, double? minutes, Terminal terminal,
+        ParseResult parsed, RehearsedInput input, KnownTimes knownTimes, SeedSet seeds, double? minutes,
+        Terminal terminal,
         CancellationToken stop)
     {
-        var cluster = RehearsedCluster.Of(input.Source.Cluster, known with { LacksLead = input.Origin is not null });
-        if (cluster.Running.Count == 0)
+        var cluster = RehearsedCluster.Prepare(
+            input.Source.Cluster, knownTimes with { DisablesPairLead = input.Origin is not null });
+        if (cluster.RunningServices.Count == 0)
             throw new CommandFailure(
                 ExitCode.Usage, "no service runs even without a fault; a rehearsal without --exhaustive says why");
         var assumptions = ListAssumptions(input, cluster);
         var space = new SearchSpace(cluster, parsed.GetValue(_faults) ?? DefaultFaults, parsed.GetValue(_full));
-        TimeSpan? timeLimit = minutes is { } most ? TimeSpan.FromMinutes(most) : null;
+        TimeSpan? timeLimit = minutes is { } minuteLimit ? TimeSpan.FromMinutes(minuteLimit) : null;
         var search = new ExhaustiveSearch(space, seeds, timeLimit, stop);
-        return search.Run(assumptions, parsed.GetValue(_shard) ?? Shard.Whole, Jobs(parsed), terminal);
+        return search.Run(assumptions, parsed.GetValue(_shard) ?? Shard.Whole, GetJobs(parsed), terminal);
     }
 
     /// <summary>Returns the sentences of the report that qualify its results.</summary>
@@ -74,13 +77,15 @@ internal sealed class ExhaustiveOptions
         var assumptions = new List<string>();
         var unfenceable = given.AllNodes.Where(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
         if (given.Properties.FencingEnabled && unfenceable.Length > 0)
-            assumptions.Add($"No device can fence {Rehearsal.List(unfenceable)}, so what runs there is not recovered.");
+            assumptions.Add(
+                $"No device can fence {Rehearsal.FormatList(unfenceable)}, so what runs there is not recovered.");
         assumptions.AddRange(
-            cluster.Services.Except(cluster.Running).Select(each => $"{each.Id} does not run even without a fault."));
+            cluster.Services.Except(cluster.RunningServices)
+                .Select(each => $"{each.Id} does not run even without a fault."));
         assumptions.AddRange(remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."));
         if (remarks.Count > 0)
-            assumptions.Add($"The import has {Words.Count(remarks.Count, "remark")}, which 'ocf import' prints.");
-        assumptions.AddRange(new Assumptions(given, cluster).All());
+            assumptions.Add($"The import has {HumanFormat.Count(remarks.Count, "remark")}, which 'ocf import' prints.");
+        assumptions.AddRange(new Assumptions(given, cluster).ListAll());
         return [.. assumptions];
     }
 }

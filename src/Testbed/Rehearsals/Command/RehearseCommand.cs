@@ -11,17 +11,17 @@ namespace Ocf.Cli;
 internal static class RehearseCommand
 {
     private const int DefaultRuns = 25;
-    private const int FewestRuns = 3;
+    private const int MinRuns = 3;
 
     /// <summary>A cluster with more resources than this gets proportionally fewer seeds.</summary>
-    private const int DefaultResources = 200;
+    private const int MaxResourcesForDefaultRuns = 200;
 
     public static Command Create(Terminal terminal)
     {
-        var files = ClusterFiles();
-        var seeds = SeedOptions.Many();
+        var files = CreateFilesArgument();
+        var seeds = SeedOptions.CreateSeedsOption();
         seeds.Description = $"Rehearse each fault with these seeds (default: 1..{DefaultRuns}, fewer if large)";
-        var times = new Option<string?>("--agent-times")
+        var agentTimes = new Option<string?>("--agent-times")
         {
             Description = "What 'ocf agent measure' wrote (default: the history of a CIB, or times of Debian's agents)",
             HelpName = "FILE",
@@ -31,49 +31,50 @@ internal static class RehearseCommand
             Description = "What 'ocf fence device measure' wrote (default: times of Debian's fence agents)",
             HelpName = "FILE",
         };
-        var minutes = ExploreCommand.Minutes();
+        var minutes = ExploreCommand.CreateMinutesOption();
         minutes.Description =
             "Try random faults for so long, from seed 1 on (default: with the seeds); ends an exhaustive search";
         var command = new Command("rehearse", "Learn how long your services would be down, before it happens")
         {
-            files, seeds, minutes, times, deviceTimes,
+            files, seeds, minutes, agentTimes, deviceTimes,
         };
-        var output = new ReportOptions(terminal);
-        output.AddTo(command);
+        var reportOptions = new ReportOptions(terminal);
+        reportOptions.AddTo(command);
         var exhaustive = new ExhaustiveOptions();
-        exhaustive.AddTo(command, output);
+        exhaustive.AddTo(command, reportOptions);
         command.SetAction((parsed, stop) =>
         {
-            output.RemoveEarlierVerdict(parsed);
+            reportOptions.DeleteEarlierResults(parsed);
             var paths = parsed.GetValue(files) ?? [];
             var input = RehearsedInput.Read(paths, terminal);
             var source = input.Source;
-            if (RehearsedService.In(source.Cluster).Count == 0)
+            if (RehearsedService.ListFor(source.Cluster).Count == 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
-            var accepted = output.ReadAccepted(parsed, source.Cluster);
-            var known = ReadTimes(parsed.GetValue(times), parsed.GetValue(deviceTimes), source, terminal);
-            var limit = output.MaxDowntime(parsed);
+            var accepted = reportOptions.ReadAccepted(parsed, source.Cluster);
+            var knownTimes = ReadTimes(parsed.GetValue(agentTimes), parsed.GetValue(deviceTimes), source, terminal);
+            var maxDowntime = reportOptions.GetMaxDowntime(parsed);
             if (exhaustive.IsChosen(parsed))
             {
                 var matrix = exhaustive.Search(
-                    parsed, input, known, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes),
-                    terminal, stop).WithLimit(limit);
-                return Task.FromResult(output.ForMatrix(parsed, exhaustive.Jobs(parsed)).Write(matrix, terminal, stop));
+                    parsed, input, knownTimes, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes),
+                    terminal, stop).WithLimit(maxDowntime);
+                return Task.FromResult(
+                    reportOptions.CreateMatrixOutput(parsed, exhaustive.GetJobs(parsed)).Write(matrix, terminal, stop));
             }
 
-            var resources = source.Cluster.Resources.Count;
-            var asked = parsed.GetValue(seeds) ?? DefaultSeeds(resources);
-            var runner = new RehearsalRunner(terminal, asked, resources, stop) { MaxDowntime = limit };
-            var rehearsal = Rehearsal.Of(input, known, runner, parsed.GetValue(minutes));
+            var resourceCount = source.Cluster.Resources.Count;
+            var seedSet = parsed.GetValue(seeds) ?? GetDefaultSeeds(resourceCount);
+            var runner = new RehearsalRunner(terminal, seedSet, resourceCount, stop) { MaxDowntime = maxDowntime };
+            var rehearsal = Rehearsal.Perform(input, knownTimes, runner, parsed.GetValue(minutes));
             var report = new RehearsalReport(rehearsal, accepted);
-            output.Write(parsed, report, runner, stop);
+            reportOptions.Write(parsed, report, runner, stop);
             return Task.FromResult(report.Passes ? ExitCode.Success : ExitCode.ClaimFailed);
         });
         return command;
     }
 
-    private static Argument<string[]> ClusterFiles()
+    private static Argument<string[]> CreateFilesArgument()
     {
         var files = new Argument<string[]>("FILE")
         {
@@ -84,9 +85,9 @@ internal static class RehearseCommand
         return files;
     }
 
-    private static SeedSet DefaultSeeds(int resources)
+    private static SeedSet GetDefaultSeeds(int resourceCount)
     {
-        var count = Math.Clamp(DefaultRuns * DefaultResources / resources, FewestRuns, DefaultRuns);
+        var count = Math.Clamp(DefaultRuns * MaxResourcesForDefaultRuns / resourceCount, MinRuns, DefaultRuns);
         return new SeedSet([new SeedRange(First: 1, (ulong)count)]);
     }
 

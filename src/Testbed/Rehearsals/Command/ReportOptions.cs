@@ -19,7 +19,7 @@ internal sealed class ReportOptions(Terminal terminal)
         HelpName = "FILE",
     };
 
-    private readonly Option<TimeSpan?> _maxDowntime = SearchOptions.Time(
+    private readonly Option<TimeSpan?> _maxDowntime = SearchOptions.CreateTimeOption(
         "--max-downtime", "Fail if a fault leaves the clients of a service unserved for longer, such as 30s");
 
     private readonly Option<string?> _folder = new("--results")
@@ -28,11 +28,11 @@ internal sealed class ReportOptions(Terminal terminal)
         HelpName = "DIR",
     };
 
-    private readonly Option<int?> _timelines = NumberOption.Optional(
+    private readonly Option<int?> _timelines = NumberOption.CreateOptional(
         "--timelines",
         "N",
         $"With --results: write every event of the N worst rows (default: {DefaultTimelines})",
-        least: 0);
+        min: 0);
 
     private readonly Option<string> _format = FormatOption.Create("text", "json", "html", "failures");
 
@@ -50,7 +50,7 @@ internal sealed class ReportOptions(Terminal terminal)
     /// Rejects the options that an exhaustive rehearsal does not support. Its matrix has no rows that an accept file
     /// could list.
     /// </summary>
-    public void RefuseForMatrix(CommandResult result, bool isShard)
+    public void ValidateForExhaustive(CommandResult result, bool isShard)
     {
         if (result.GetResult(_accept) is not null || result.GetResult(_format)?.Tokens is [{ Value: "failures" }])
             result.AddError("--exhaustive has no --accept and no '-o failures'; a plain rehearsal has them");
@@ -62,16 +62,16 @@ internal sealed class ReportOptions(Terminal terminal)
     /// Deletes earlier JUnit and CSV results, so that a build server does not read them if this run is refused or
     /// killed.
     /// </summary>
-    public void RemoveEarlierVerdict(ParseResult parsed)
+    public void DeleteEarlierResults(ParseResult parsed)
     {
         if (parsed.GetValue(_folder) is not { } folder || !Directory.Exists(folder)) return;
         foreach (var name in (string[])[JUnitDocument.FileName, RehearsalTables.CsvFile])
             File.Delete(Path.Combine(folder, name));
     }
 
-    public TimeSpan? MaxDowntime(ParseResult parsed) => parsed.GetValue(_maxDowntime);
+    public TimeSpan? GetMaxDowntime(ParseResult parsed) => parsed.GetValue(_maxDowntime);
 
-    public MatrixOutput ForMatrix(ParseResult parsed, int jobs) =>
+    public MatrixOutput CreateMatrixOutput(ParseResult parsed, int jobs) =>
         new(parsed.GetValue(_format), parsed.GetValue(_folder), parsed.GetValue(_timelines) ?? DefaultTimelines, jobs);
 
     public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
@@ -82,7 +82,7 @@ internal sealed class ReportOptions(Terminal terminal)
     {
         var folder = parsed.GetValue(_folder);
         var format = parsed.GetValue(_format);
-        var charts = folder is not null || format == "html" ? OutageChart.AllOf(report, runner) : [];
+        var charts = folder is not null || format == "html" ? OutageChart.RenderWorstRows(report, runner) : [];
         var timelines = parsed.GetValue(_timelines) ?? DefaultTimelines;
         if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);
         switch (format)

@@ -11,54 +11,54 @@ namespace Ocf.Cli;
 /// Fills a <see cref="FaultMatrix"/>, distributing its cells over threads and shards. Within each cell, an engine of
 /// Coyote (a systematic testing library) tries the second fault at every moment, and then every further fault likewise.
 /// </summary>
-/// <param name="enough">The time after which no new run starts; null for no limit.</param>
-internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? enough, CancellationToken stop)
+/// <param name="timeLimit">The time after which no new run starts; null for no limit.</param>
+internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? timeLimit, CancellationToken stop)
 {
     /// <summary>
     /// The maximum number of faults that are combined. Their pairs make a million runs, which take two processors a day
     /// and give a report too long to read.
     /// </summary>
-    private const int MostFaults = 300;
+    private const int MaxFaults = 300;
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private volatile bool _isInterrupted;
 
-    private bool IsTimeUp => _isInterrupted || _clock.Elapsed >= enough;
+    private bool IsTimeUp => _isInterrupted || _clock.Elapsed >= timeLimit;
 
     /// <exception cref="CommandFailure">The cluster is too large.</exception>
     public FaultMatrix Run(IReadOnlyList<string> assumptions, Shard shard, int jobs, Terminal terminal)
     {
-        if (space.Depth > 1 && space.Faults.Count > MostFaults)
+        if (space.Depth > 1 && space.Faults.Count > MaxFaults)
             throw new CommandFailure(
                 ExitCode.Usage,
-                $"this cluster has {space.Faults.Count} faults and commands, and at most {MostFaults} are combined; "
+                $"this cluster has {space.Faults.Count} faults and commands, and at most {MaxFaults} are combined; "
                 + "use '--faults 1', or rehearse a file with one service of each kind");
-        var faults = Survey();
-        var rows = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
+        var faults = SurveySettledCluster();
+        var firstFaults = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
         // Single faults come first, so that a search which is cut short has them.
-        SearchedFault?[] seconds = [.. space.Depth > 1 ? space.Faults : []];
-        var singleFaults = rows.Select(first => (First: first, Second: (SearchedFault?)null));
-        var pairs = singleFaults.Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
-        var mine = shard.Of(pairs).ToList();
+        SearchedFault?[] secondFaults = [.. space.Depth > 1 ? space.Faults : []];
+        var singleFaults = firstFaults.Select(first => (First: first, Second: (SearchedFault?)null));
+        var pairs = singleFaults.Concat(firstFaults.SelectMany(_ => secondFaults, (first, second) => (first, second)));
+        var pairsOfShard = shard.SelectItems(pairs).ToList();
         var cells = new List<MatrixCell>();
-        var failed = 0;
+        var failedCells = 0;
         using (PosixSignalRegistration.Create(PosixSignal.SIGINT, OnInterrupt))
-        using (var progress = new ProgressLine(terminal, mine.Count))
+        using (var progress = new ProgressLine(terminal, pairsOfShard.Count))
         {
             OrderedWork<(SearchedFault First, SearchedFault? Second), MatrixCell>.Run(
-                mine, each => Explore(each.First, each.Second), cell =>
+                pairsOfShard, each => ExploreCell(each.First, each.Second), cell =>
                 {
                     cells.Add(cell);
-                    if (cell.FailedRuns > 0) failed++;
-                    progress.Advance($"cells, {failed} failed");
+                    if (cell.FailedRuns > 0) failedCells++;
+                    progress.Advance($"cells, {failedCells} failed");
                 }, jobs, stop);
         }
 
         return new FaultMatrix
         {
-            Version = VersionAction.Version, Cluster = space.Cluster.Given.Name, Depth = space.Depth,
+            Version = VersionAction.Version, Cluster = space.Cluster.Original.Name, Depth = space.Depth,
             Seeds = $"{seeds}", Shard = shard == Shard.Whole ? null : $"{shard}",
-            WallSeconds = JsonText.Seconds(_clock.Elapsed), AssumedEqual = [.. AssumedEqual(faults)],
+            WallSeconds = JsonText.ToSeconds(_clock.Elapsed), AssumedEqual = [.. DescribeEquivalences(faults)],
             Assumptions = assumptions, Faults = faults, Cells = cells, Scenario = space.Frame,
         };
     }
@@ -73,39 +73,41 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
     /// <summary>
     /// Examines the settled cluster to find which faults have a target in it, and which nodes are symmetric.
     /// </summary>
-    private MatrixFault[] Survey()
+    private MatrixFault[] SurveySettledCluster()
     {
-        var possible = new HashSet<SearchedFault>();
+        var applicableFaults = new HashSet<SearchedFault>();
         var roles = new List<(NodeId Node, string Role)>();
         // A sequence without faults only waits until the cluster has settled.
         foreach (var seed in seeds.All())
         {
-            var emptySequence = new FaultSequence(space, [null], _ => 0) { OnRest = Note };
-            emptySequence.Play(seed);
+            var emptySequence = new FaultSequence(space, [null], _ => 0) { OnFirstCalm = RecordSettledState };
+            emptySequence.Execute(seed);
         }
 
         var symmetry = new NodeSymmetry(space);
-        var byNode = roles.ToLookup(each => each.Node, each => each.Role);
+        var rolesByNode = roles.ToLookup(each => each.Node, each => each.Role);
         return
         [
             .. space.Faults.Select(each =>
-                new MatrixFault(each.Name, each.Title, possible.Contains(each), symmetry.FindTwin(each, byNode)?.Name)),
+                new MatrixFault(each.Name, each.Title, applicableFaults.Contains(each),
+                    symmetry.FindSymmetricFault(each, rolesByNode)?.Name)),
         ];
 
-        void Note(IFacts facts)
+        void RecordSettledState(IFacts facts)
         {
-            possible.UnionWith(space.Faults.Where(each => each.Applies(facts)));
+            applicableFaults.UnionWith(space.Faults.Where(each => each.IsApplicable(facts)));
             roles.AddRange(facts.Nodes.Select(node => (node, NodeSymmetry.RoleOf(node, facts))));
         }
     }
 
     /// <summary>Runs every sequence that begins with the given faults, with each seed.</summary>
-    private MatrixCell Explore(SearchedFault first, SearchedFault? second)
+    private MatrixCell ExploreCell(SearchedFault first, SearchedFault? second)
     {
         var cell = new MatrixCell(first.Name, second?.Name);
         try
         {
-            cell.Exhausted = !IsTimeUp && seeds.All().All(seed => CoyoteSearch.Exhaust(choose => Play(seed, choose)));
+            cell.Exhausted =
+                !IsTimeUp && seeds.All().All(seed => CoyoteSearch.RunExhaustively(choose => RunSequence(seed, choose)));
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
@@ -114,17 +116,17 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
 
         return cell;
 
-        void Play(ulong seed, Func<int, int> choose)
+        void RunSequence(ulong seed, Func<int, int> choose)
         {
             if (IsTimeUp || stop.IsCancellationRequested) throw new OperationCanceledException();
             var sequence = new FaultSequence(space, [first, second], choose);
-            if (sequence.Play(seed) is { } outcome) cell.Add(outcome);
+            if (sequence.Execute(seed) is { } outcome) cell.Add(outcome);
             cell.ChoicePoints += sequence.NewChoicePoints;
         }
     }
 
     /// <summary>Describes the cases that the search treats as equivalent, and so runs only once.</summary>
-    private IEnumerable<string> AssumedEqual(MatrixFault[] faults)
+    private IEnumerable<string> DescribeEquivalences(MatrixFault[] faults)
     {
         yield return $"all latencies, durations and orders of messages, to those of --seeds {seeds}";
         if (space.Depth > 1)
@@ -134,14 +136,14 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
                 yield return "the moments at which the members vote on a view or install it, to the first";
         }
 
-        yield return $"all durations of a single fault beyond {Words.Span(space.Waits.Busy)} without a change";
-        yield return $"all other waits beyond {Words.Span(space.Waits.Up)} without a change, or beyond "
-            + $"{Words.Span(space.Waits.Down)} while a service is down";
-        if (space.Cluster.Given.AllNodes.Count > FaultCatalog.MostNodesForAllSplits)
+        yield return $"all durations of a single fault beyond {HumanFormat.Duration(space.Waits.Busy)} without a change";
+        yield return $"all other waits beyond {HumanFormat.Duration(space.Waits.Up)} without a change, or beyond "
+            + $"{HumanFormat.Duration(space.Waits.Down)} while a service is down";
+        if (space.Cluster.Original.AllNodes.Count > FaultCatalog.MaxNodesForAllSplits)
             yield return "all splits with several nodes on each side, to that into the first and the second half";
         var twins = faults.Count(each => each.SameAs is not null);
         if (twins > 0)
-            yield return $"{Words.Count(twins, "first fault")}, to the same fault of a neighbour that is configured "
+            yield return $"{HumanFormat.Count(twins, "first fault")}, to the same fault of a neighbour that is configured "
                 + "alike and runs the same";
     }
 }

@@ -15,20 +15,21 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     /// A larger cluster has too many possible splits. Apart from isolating single nodes, it is only split into its
     /// first and second half.
     /// </summary>
-    public const int MostNodesForAllSplits = 5;
+    public const int MaxNodesForAllSplits = 5;
 
     /// <summary>About a third of the packets: enough to lose views, but too few for the node to look dead.</summary>
-    private const string Loss = "35%";
+    private const string PacketLoss = "35%";
 
-    private readonly ClusterConfiguration _cluster = rehearsed.Given;
-    private readonly NodeId[] _nodes = [.. rehearsed.Given.AllNodes.Select(node => node)];
-    private readonly QuorumSurvey _quorum = new(rehearsed.Given);
+    private readonly ClusterConfiguration _cluster = rehearsed.Original;
+    private readonly NodeId[] _nodes = [.. rehearsed.Original.AllNodes.Select(node => node)];
+    private readonly QuorumSurvey _quorum = new(rehearsed.Original);
 
     public SearchedFault[] All() =>
     [
-        .. ForEachNode(OfMachine), .. OfLinks(), .. OfSharedParts(), .. rehearsed.Running.SelectMany(OfService),
-        .. ForEachNode(CommandsFor), .. rehearsed.Running.SelectMany(CommandsFor),
-        new("maintenance-mode", "maintenance mode") { Lasting = ["maintenance-mode: true"] },
+        .. ForEachNode(MachineFaults), .. LinkFaults(), .. SharedComponentFaults(),
+        .. rehearsed.RunningServices.SelectMany(ServiceFaults),
+        .. ForEachNode(CommandsFor), .. rehearsed.RunningServices.SelectMany(CommandsFor),
+        new("maintenance-mode", "maintenance mode") { LastingSteps = ["maintenance-mode: true"] },
     ];
 
     /// <summary>
@@ -40,124 +41,129 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         orderby each.Index
         select each.Item;
 
-    private IEnumerable<SearchedFault> OfMachine(NodeId node, string name)
+    private IEnumerable<SearchedFault> MachineFaults(NodeId node, string name)
     {
         var power = new SearchedFault($"power-{name}", $"{name} loses power")
         {
-            Lasting = [$"power-off: {name}"], KeepsOff = NodeSet.Of(node), Removes = ("power", node),
+            LastingSteps = [$"power-off: {name}"], NodesKeptOff = NodeSet.Of(node), RemovedNode = ("power", node),
         };
         yield return power;
-        var dumps = Break(each => each.IsKdump, "slow, takes: 10s..20s");
-        if (dumps.Length > 0)
+        var kdumpSteps = BreakDevices(each => each.IsKdump, "slow, takes: 10s..20s");
+        if (kdumpSteps.Length > 0)
             yield return power with
             {
-                Name = $"panic-{name}", Title = $"the kernel of {name} panics", Lasting = [.. dumps, .. power.Lasting],
-                Removes = null,
+                Name = $"panic-{name}", Title = $"the kernel of {name} panics",
+                LastingSteps = [.. kdumpSteps, .. power.LastingSteps],
+                RemovedNode = null,
             };
         yield return new($"reboot-{name}", $"{name} crashes and boots")
         {
-            Passing = [$"crash: {{node: {name}, down-for: 1s}}"], Applies = facts => facts.HasPower(node),
+            TransientSteps = [$"crash: {{node: {name}, down-for: 1s}}"], IsApplicable = facts => facts.HasPower(node),
         };
         yield return new($"process-{name}", $"the cluster process of {name} dies")
         {
-            Passing = [$"kill: {name}"], Applies = facts => facts.IsUp(node),
+            TransientSteps = [$"kill: {name}"], IsApplicable = facts => facts.IsUp(node),
         };
         yield return new($"hang-{name}", $"{name} hangs")
         {
-            Lasting = [$"{RehearsedFault.HangIn(_cluster)}: {name}"], Applies = facts => facts.IsUp(node),
+            LastingSteps = [$"{RehearsedFault.HangVerbFor(_cluster)}: {name}"],
+            IsApplicable = facts => facts.IsUp(node),
         };
-        foreach (var fault in OfParts(node, name)) yield return fault;
+        foreach (var fault in NodeComponentFaults(node, name)) yield return fault;
     }
 
-    private IEnumerable<SearchedFault> OfParts(NodeId node, string name)
+    private IEnumerable<SearchedFault> NodeComponentFaults(NodeId node, string name)
     {
         // A single node has no link to unplug, and its clients would still reach it.
         string[] route = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
         yield return new($"network-{name}", $"{name} loses the network")
         {
-            Lasting =
+            LastingSteps =
             [
-                .. Break(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}", .. CutOff(name),
+                .. BreakDevices(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}",
+                .. CutArbiterLinks(name),
                 .. route,
             ],
-            Removes = ("network", node),
+            RemovedNode = ("network", node),
         };
         if (_nodes.Length > 1 && _cluster.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return new($"cable-{name}", $"the cluster cable of {name} is pulled")
             {
-                Lasting = [$"unplug: {name}", .. CutOff(name)], Removes = ("cable", node),
+                LastingSteps = [$"unplug: {name}", .. CutArbiterLinks(name)], RemovedNode = ("cable", node),
             };
         yield return new($"processor-{name}", $"the processor of {name} is slow")
         {
-            Lasting = [$"slow: {{node: {name}, takes: {FaultSizes.SlowProcessor}}}"],
-            Applies = facts => facts.IsUp(node),
+            LastingSteps = [$"slow: {{node: {name}, takes: {FaultSizes.SlowProcessor}}}"],
+            IsApplicable = facts => facts.IsUp(node),
         };
         if (new RuleAttributes(_cluster).PlacedByConnectivity().Any())
             yield return new($"route-{name}", $"{name} loses the route to its clients")
             {
-                Lasting = [$"lose-route: {name}"], Latency = _cluster.Resources.Max(each => each.Monitor),
+                LastingSteps = [$"lose-route: {name}"], Latency = _cluster.Resources.Max(each => each.Monitor),
             };
         if (_cluster.Fencing.Any(each => each.IsWatchdog && each.Targets.Contains(node)))
             yield return new($"watchdog-{name}", $"the watchdog driver of {name} fails")
             {
-                Lasting = Break(each => each.IsWatchdog, $"driver-error, from: {name}"), Latency = rehearsed.Hold,
+                LastingSteps = BreakDevices(each => each.IsWatchdog, $"driver-error, from: {name}"),
+                Latency = rehearsed.HoldTime,
             };
         if (_cluster.Quorum.Witness is not null)
             yield return new($"witness-{name}", $"{name} does not reach the witness")
             {
-                Lasting = [$"fail-witness: {{how: cut, from: {name}}}"], Latency = _quorum.LongestLease,
+                LastingSteps = [$"fail-witness: {{how: cut, from: {name}}}"], Latency = _quorum.LongestLease,
             };
     }
 
     /// <summary>Returns the steps that cut a node off from every arbiter.</summary>
-    private string[] CutOff(string node) =>
+    private string[] CutArbiterLinks(string node) =>
         [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
 
     /// <summary>
     /// Lists the faults of links and networks. A cluster of two nodes needs fewer: its only link is covered by the
     /// split, and packet loss on one node equals loss on the other.
     /// </summary>
-    private IEnumerable<SearchedFault> OfLinks()
+    private IEnumerable<SearchedFault> LinkFaults()
     {
-        foreach (var side in Sides())
+        foreach (var side in SplitSides())
         {
             var names = NamesOf(side);
-            var rest = NamesOf(_cluster.AllNodes - side);
-            yield return new($"split-{string.Join('-', side.Select(NameOf))}", $"{names} | {rest} split")
+            var otherNames = NamesOf(_cluster.AllNodes - side);
+            yield return new($"split-{string.Join('-', side.Select(NameOf))}", $"{names} | {otherNames} split")
             {
-                Lasting = [$"drop: {{from: [{names}], to: [{rest}], both-ways: true}}"],
-                Removes = side.Count == 1 ? ("split", side.Lowest) : null,
+                LastingSteps = [$"drop: {{from: [{names}], to: [{otherNames}], both-ways: true}}"],
+                RemovedNode = side.Count == 1 ? ("split", side.Lowest) : null,
             };
         }
 
-        var ends = _nodes.Length > 2 ? _nodes.Select(NameOf).ToArray() : [];
-        foreach (var (from, to) in ends.SelectMany((_, i) => ends.Skip(i + 1), (one, other) => (one, other)))
+        var linkEndpoints = _nodes.Length > 2 ? _nodes.Select(NameOf).ToArray() : [];
+        foreach (var (from, to) in linkEndpoints.SelectMany(
+            (_, i) => linkEndpoints.Skip(i + 1), (one, other) => (one, other)))
             yield return new($"link-{from}-{to}", $"the link from {from} to {to} is cut")
             {
-                Lasting = [$"drop: {{from: {from}, to: {to}, both-ways: true}}"],
+                LastingSteps = [$"drop: {{from: {from}, to: {to}, both-ways: true}}"],
             };
-        string[] lossyNodes = _nodes.Length == 2 ? [NameOf(_nodes[0])] : ends;
+        string[] lossyNodes = _nodes.Length == 2 ? [NameOf(_nodes[0])] : linkEndpoints;
         foreach (var name in lossyNodes)
-            yield return new($"lossy-{name}", $"the links of {name} lose {Loss}")
+            yield return new($"lossy-{name}", $"the links of {name} lose {PacketLoss}")
             {
-                Lasting = [$"link: {{from: {name}, both-ways: true, loss: {Loss}}}"],
+                LastingSteps = [$"link: {{from: {name}, both-ways: true, loss: {PacketLoss}}}"],
             };
         foreach (var network in _cluster.Networks.Count > 1 ? _cluster.Networks : [])
             yield return new($"switch-{network}", $"the network {network} fails")
             {
-                Lasting = [$"fail-network: {{network: {Quote(network)}}}"],
+                LastingSteps = [$"fail-network: {{network: {Quote(network)}}}"],
             };
     }
 
     /// <summary>
     /// Returns the smaller side of each split. For equal halves, it returns the half with the first node.
     /// </summary>
-    private IEnumerable<NodeSet> Sides()
+    private IEnumerable<NodeSet> SplitSides()
     {
         var singles = _nodes.Select(node => NodeSet.Of(node)).ToList();
         var firstHalf = singles.Take(_nodes.Length / 2);
         var pairs = singles.SelectMany((_, i) => singles.Skip(i + 1), (one, other) => one | other);
-        var sides = _nodes.Length > MostNodesForAllSplits
+        var sides = _nodes.Length > MaxNodesForAllSplits
             ? singles.Append(firstHalf.Aggregate((all, each) => all | each))
             : singles.Concat(pairs);
         return sides.Where(side =>
@@ -165,108 +171,110 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     /// <summary>Lists the faults of what the nodes share: power, disks, fence devices, witnesses and sites.</summary>
-    private IEnumerable<SearchedFault> OfSharedParts() =>
+    private IEnumerable<SearchedFault> SharedComponentFaults() =>
     [
-        new("blackout", "all nodes lose power for 10 s") { Passing = ["for: 10s, power-off: all"] },
+        new("blackout", "all nodes lose power for 10 s") { TransientSteps = ["for: 10s, power-off: all"] },
         new("slow-disks", "all disks are slow")
         {
-            Lasting = [$"disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}"],
+            LastingSteps = [$"disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}"],
         },
         .. _cluster.Fencing.Where(each => each.IsPoisonPill).Select(pill =>
             new SearchedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost")
             {
-                Lasting = RehearsedFault.Break([pill], "error"),
+                LastingSteps = RehearsedFault.BreakDevices([pill], "error"),
             }),
         .. _cluster.Fencing.Where(each => each is { IsWatchdog: false, IsKdump: false }).Select(device =>
             new SearchedFault($"device-{device.Id}", $"{device.Id} does not answer")
             {
-                Lasting = RehearsedFault.Break([device], "hang"),
+                LastingSteps = RehearsedFault.BreakDevices([device], "hang"),
             }),
         .. _quorum.Arbiters.Select((host, i) => LossOfWitness($"arbiter-{i + 1}", "arbiter", host)),
         .. _quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)),
         .. _quorum.Sites.Select(site =>
             new SearchedFault($"site-{site.Name.Replace('/', '-')}", $"the site {site.Name} is lost")
             {
-                Lasting =
+                LastingSteps =
                 [
-                    .. Break(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
+                    .. BreakDevices(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
                     $"power-off: [{NamesOf(site.Nodes)}]",
                 ],
-                KeepsOff = site.Nodes,
+                NodesKeptOff = site.Nodes,
             }),
     ];
 
     private SearchedFault LossOfWitness(string name, string kind, string witness) =>
         new(name, $"the {kind} {witness} is lost")
         {
-            Lasting = [$"fail-witness: {{how: down, name: {Quote(witness)}}}"], Latency = _quorum.LongestLease,
+            LastingSteps = [$"fail-witness: {{how: down, name: {Quote(witness)}}}"], Latency = _quorum.LongestLease,
         };
 
-    private IEnumerable<SearchedFault> OfService(RehearsedService service)
+    private IEnumerable<SearchedFault> ServiceFaults(RehearsedService service)
     {
-        foreach (var (name, title, node, runs) in PlacesOf(service))
+        foreach (var (name, title, node, isRunning) in FaultTargetsOf(service))
         {
             yield return new($"death-{name}", $"{title} dies")
             {
-                Passing = [.. service.Victims.Select(each => Fail(each, node, "how: die"))],
-                Applies = runs,
+                TransientSteps = [.. service.Victims.Select(each => FailResourceStep(each, node, "how: die"))],
+                IsApplicable = isRunning,
             };
             yield return new($"start-{name}", $"{title} dies and fails to start")
             {
-                Lasting = [.. service.Victims.Select(each => Fail(each, node, "action: start"))],
-                Passing = [.. service.Victims.Select(each => Fail(each, node, "how: die"))],
-                Applies = runs,
+                LastingSteps = [.. service.Victims.Select(each => FailResourceStep(each, node, "action: start"))],
+                TransientSteps = [.. service.Victims.Select(each => FailResourceStep(each, node, "how: die"))],
+                IsApplicable = isRunning,
             };
             yield return new($"agent-{name}", $"the agent of {title} hangs")
             {
-                Lasting =
+                LastingSteps =
                 [
                     .. from each in service.Victims
                        from action in (string[])["monitor", "stop"]
-                       select Fail(each, node, $"action: {action}, how: hang"),
+                       select FailResourceStep(each, node, $"action: {action}, how: hang"),
                 ],
-                Applies = runs, Latency = service.Victims.Max(each => service.MonitorOf(each) + each.MonitorTimeout),
+                IsApplicable = isRunning,
+                Latency = service.Victims.Max(each => service.MonitorIntervalOf(each) + each.MonitorTimeout),
             };
             if (_nodes.Length == 1) continue;
             yield return new($"stop-{name}", $"{title} cannot be stopped")
             {
-                Lasting = [.. service.LastMembers.Select(each => Fail(each, node, "action: stop")), $"standby: {node}"],
-                Applies = runs,
+                LastingSteps = [.. service.LastMembers.Select(each => FailResourceStep(each, node, "action: stop")),
+                    $"standby: {node}"],
+                IsApplicable = isRunning,
             };
         }
 
-        static string Fail(Resource resource, string node, string how) =>
-            $"fail-resource: {{id: {resource.Id}, node: {node}, {how}}}";
+        static string FailResourceStep(Resource resource, string node, string failureMode) =>
+            $"fail-resource: {{id: {resource.Id}, node: {node}, {failureMode}}}";
     }
 
     /// <summary>
     /// Returns the targets for a service's faults: wherever a single-instance service currently runs, or each node for
     /// a replicated one.
     /// </summary>
-    private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> PlacesOf(
+    private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> FaultTargetsOf(
         RehearsedService service)
     {
-        var last = service.LastMembers.First().Id;
+        var lastMemberId = service.LastMembers.First().Id;
         return service.IsReplicated
             ? _nodes.Select(node => (
                 $"{service.Id}-{NameOf(node)}", $"{service.Id} on {NameOf(node)}", NameOf(node),
                 (Func<IFacts, bool>)(facts => ActiveOn(service, facts).Contains(node))))
-            : [(service.Id, service.Id, $"owner({last})", facts => !ActiveOn(service, facts).IsEmpty)];
+            : [(service.Id, service.Id, $"owner({lastMemberId})", facts => !ActiveOn(service, facts).IsEmpty)];
     }
 
     private IEnumerable<SearchedFault> CommandsFor(NodeId node, string name)
     {
         SearchedFault[] commands =
         [
-            new($"standby-{name}", $"standby of {name}") { Lasting = [$"standby: {name}"] },
-            new($"maintenance-{name}", $"maintenance of {name}") { Lasting = [$"maintenance: {name}"] },
-            new($"leave-{name}", $"{name} leaves and starts again") { Passing = [$"for: 10s, leave: {name}"] },
+            new($"standby-{name}", $"standby of {name}") { LastingSteps = [$"standby: {name}"] },
+            new($"maintenance-{name}", $"maintenance of {name}") { LastingSteps = [$"maintenance: {name}"] },
+            new($"leave-{name}", $"{name} leaves and starts again") { TransientSteps = [$"for: 10s, leave: {name}"] },
         ];
-        foreach (var command in commands) yield return command with { Applies = facts => facts.IsUp(node) };
+        foreach (var command in commands) yield return command with { IsApplicable = facts => facts.IsUp(node) };
         if (_nodes.Length > 1 && _cluster.LevelsOf(node).Count > 0)
             yield return new($"fence-{name}", $"an operator fences {name}")
             {
-                Passing = [$"fence: {name}"], Applies = facts => facts.HasPower(node),
+                TransientSteps = [$"fence: {name}"], IsApplicable = facts => facts.HasPower(node),
             };
     }
 
@@ -274,32 +282,35 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     {
         var id = service.Id;
         var group = service.Groups[0].Id;
-        var first = service.Members.First();
+        var firstMember = service.Members.First();
         yield return new($"disable-{id}", $"{id} is disabled")
         {
-            Lasting = [.. service.Groups.Select(each => $"config: {{disable: {each.Id}}}")], Disables = service,
+            LastingSteps = [.. service.Groups.Select(each => $"config: {{disable: {each.Id}}}")],
+            DisabledService = service,
         };
         yield return new($"restart-{id}", $"{id} is restarted")
         {
-            Passing = [$"config: {{restart: {first.Id}}}"], Applies = facts => !facts.ActiveOn(first.Index).IsEmpty,
+            TransientSteps = [$"config: {{restart: {firstMember.Id}}}"],
+            IsApplicable = facts => !facts.ActiveOn(firstMember.Index).IsEmpty,
         };
         yield return new($"cleanup-{id}", $"the failures of {id} are cleaned up")
         {
-            Passing = [.. service.Members.Select(each => $"config: {{cleanup: {each.Id}}}")],
-            Applies = facts => service.Members.Any(each => facts.FailCount(each.Index) > 0),
+            TransientSteps = [.. service.Members.Select(each => $"config: {{cleanup: {each.Id}}}")],
+            IsApplicable = facts => service.Members.Any(each => facts.FailCount(each.Index) > 0),
         };
         if (!service.IsReplicated && _nodes.Length > 1)
             yield return new($"move-{id}", $"{id} is moved away")
             {
-                Lasting = [$"ban: {{resource: {group}, node: owner({first.Id})}}"],
-                Applies = facts => !facts.ActiveOn(first.Index).IsEmpty,
+                LastingSteps = [$"ban: {{resource: {group}, node: owner({firstMember.Id})}}"],
+                IsApplicable = facts => !facts.ActiveOn(firstMember.Index).IsEmpty,
             };
         var canSwitchOver = service is { NeedsPrimary: true, Groups.Count: 1 };
         foreach (var node in canSwitchOver ? _nodes : [])
             yield return new($"switchover-{id}-{NameOf(node)}", $"switchover of {id} to {NameOf(node)}")
             {
-                Passing = [$"switchover: {{resource: {group}, to: {NameOf(node)}}}"],
-                Applies = facts => (facts.ActiveOn(first.Index) - facts.PromotedOn(first.Index)).Contains(node),
+                TransientSteps = [$"switchover: {{resource: {group}, to: {NameOf(node)}}}"],
+                IsApplicable = facts =>
+                    (facts.ActiveOn(firstMember.Index) - facts.PromotedOn(firstMember.Index)).Contains(node),
             };
     }
 
@@ -309,8 +320,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
 
     /// <summary>Returns the steps that make the matching fence devices fail in the given way.</summary>
-    private string[] Break(Func<FencingDevice, bool> which, string how) =>
-        RehearsedFault.Break(_cluster.Fencing.Where(which), how);
+    private string[] BreakDevices(Func<FencingDevice, bool> predicate, string failureMode) =>
+        RehearsedFault.BreakDevices(_cluster.Fencing.Where(predicate), failureMode);
 
     private string NameOf(NodeId node) => _cluster.NameOf(node);
 

@@ -206,7 +206,7 @@ internal sealed record FaultMatrix
     }
 
     public FaultMatrix WithLimit(TimeSpan? maxDowntime) =>
-        this with { MaxDowntimeSeconds = maxDowntime is { } limit ? JsonText.Seconds(limit) : null };
+        this with { MaxDowntimeSeconds = maxDowntime is { } limit ? JsonText.ToSeconds(limit) : null };
 
     /// <summary>
     /// Returns whether a cell exceeds the accepted downtime. A service that is down until the repair exceeds any limit.

@@ -11,14 +11,14 @@ namespace Ocf.Cli;
 /// repaired, and then the operator commands are reverted. Every action is logged as a scenario step, so that the run
 /// can be replayed.
 /// </summary>
-/// <param name="given">The leading faults, which are fixed instead of chosen; null ends the sequence.</param>
+/// <param name="leadingFaults">The leading faults, which are fixed instead of chosen; null ends the sequence.</param>
 /// <param name="choose">The Coyote choice function: given n, it returns a number from 0 to n - 1.</param>
-internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, Func<int, int> choose)
+internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingFaults, Func<int, int> choose)
 {
     /// <summary>
     /// The maximum number of attempts to switch nodes on. One is not enough, because a machine can be fenced again.
     /// </summary>
-    private const int MostRepairs = 4;
+    private const int MaxRepairAttempts = 4;
 
     /// <summary>
     /// The delay between an event and the action that it triggers. If both had the same time, the replay would run the
@@ -29,24 +29,24 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private readonly RunObserver _observer = new(space.Cluster.Services);
-    private readonly TransitionDetector _moments = new(space.IsFull);
-    private readonly List<(SearchedFault Fault, string When)> _struck = [];
+    private readonly TransitionDetector _transitions = new(space.IsFull);
+    private readonly List<(SearchedFault Fault, string When)> _injected = [];
     private readonly List<LoggedStep> _steps = [];
-    private readonly HashSet<RehearsedService> _lost = [];
+    private readonly HashSet<RehearsedService> _unrecovered = [];
     private StepRun? _run;
     private World? _world;
-    private Action _done = () => { };
-    private SearchedFault? _next;
+    private Action _onFinished = () => { };
+    private SearchedFault? _nextFault;
     private NodeSet _keptOff;
-    private bool _isStriking;
+    private bool _isInjectionScheduled;
     private bool _needsCommand;
-    private int _repairs;
+    private int _repairAttempts;
     private TimeSpan _lastChange;
     private TimeSpan _lastNewTransition;
-    private TimeSpan _overAt;
+    private TimeSpan _lastPollTime;
 
     /// <summary>Called with the cluster's facts when the cluster is calm for the first time.</summary>
-    public Action<IFacts>? OnRest { get; init; }
+    public Action<IFacts>? OnFirstCalm { get; init; }
 
     /// <summary>
     /// The number of choice points that this run met for the first time: those after its last nonzero choice.
@@ -63,16 +63,16 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// Whether the only fault of the sequence is still in force. Each fault is tried once on its own, for longer than
     /// any timer runs.
     /// </summary>
-    private bool IsLastingFaultAlone => _repairs == 0 && _next is null && _struck.Count == 1;
+    private bool IsLastingFaultAlone => _repairAttempts == 0 && _nextFault is null && _injected.Count == 1;
 
     /// <summary>
     /// The services that should be up: all except those that an operator has disabled, and those that depend on them.
     /// </summary>
-    private IEnumerable<RehearsedService> Wanted => space.Cluster.Running.Where(service =>
-        !_struck.Exists(each => each.Fault.Disables is { } disabled && service.DependsOn(disabled)));
+    private IEnumerable<RehearsedService> ExpectedServices => space.Cluster.RunningServices.Where(service =>
+        !_injected.Exists(each => each.Fault.DisabledService is { } disabled && service.DependsOn(disabled)));
 
     /// <returns>Null if a fault found no target, because the run then equals a shorter sequence.</returns>
-    public SequenceOutcome? Play(ulong seed)
+    public SequenceOutcome? Execute(ulong seed)
     {
         var scenario = space.Scenario;
         var step = new Step(
@@ -85,31 +85,32 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         var run = ScenarioRunner.Run(
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
-        if (_next is not null && run.Verdict != Verdict.Failed) return null;
-        if (_repairs == 0) RecordUnrecoveredServices();
-        var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service))).ToList();
-        var (worst, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
+        if (_nextFault is not null && run.Verdict != Verdict.Failed) return null;
+        if (_repairAttempts == 0) RecordUnrecoveredServices();
+        var downtimes =
+            ExpectedServices.Except(_unrecovered).Select(service => (service, Time: Downtime(service))).ToList();
+        var (longestDown, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
         var needsCommand = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy");
-        var needWithoutCommand = _lost.Count > 0 ? OperatorNeed.Repair : OperatorNeed.None;
+        var needWithoutCommand = _unrecovered.Count > 0 ? OperatorNeed.Repair : OperatorNeed.None;
         return new SequenceOutcome
         {
             Seed = seed,
-            Faults = [.. _struck.Select(each => each.Fault.Title + each.When)],
-            Steps = [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? WaitUntilOver() : []],
-            Broken = [.. Failure.AllOf(run).Select(Broken)],
+            Faults = [.. _injected.Select(each => each.Fault.Title + each.When)],
+            Steps = [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? FinalWaitStep() : []],
+            Broken = [.. Failure.AllOf(run).Select(ToBrokenInvariant)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
             Operator = needsCommand ? OperatorNeed.Command : needWithoutCommand,
-            DownUntilRepaired = [.. space.Cluster.Running.Where(_lost.Contains).Select(each => each.Id)],
-            DowntimeSeconds = JsonText.Seconds(downtime),
-            LongestDown = downtime > TimeSpan.Zero ? worst.Id : null,
+            DownUntilRepaired = [.. space.Cluster.RunningServices.Where(_unrecovered.Contains).Select(each => each.Id)],
+            DowntimeSeconds = JsonText.ToSeconds(downtime),
+            LongestDown = downtime > TimeSpan.Zero ? longestDown.Id : null,
         };
 
-        BrokenInvariant Broken(Failure failure) =>
+        BrokenInvariant ToBrokenInvariant(Failure failure) =>
             run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } result
                 ? new(failure.Id, Hazards.IsUnsafe(result.Promise), failure.Explanation)
                 {
-                    Cause = Hazards.FindCause(result, space.Cluster.Given),
+                    Cause = Hazards.FindCause(result, space.Cluster.Original),
                 }
                 : new(failure.Id, failure.Kind == FailureKind.Safety, failure.Explanation);
     }
@@ -118,11 +119,12 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// Returns a step that makes the replay wait as long as this run did. A scenario ends when the cluster is calm, but
     /// the search may have waited longer for the failure.
     /// </summary>
-    private string[] WaitUntilOver() => _steps is [.., var last] && _overAt > last.At
-        ? [$"at: {TimeText.Write(_overAt)}, wait: {{until: \"true\"}}"]
+    private string[] FinalWaitStep() => _steps is [.., var last] && _lastPollTime > last.At
+        ? [$"at: {TimeText.Write(_lastPollTime)}, wait: {{until: \"true\"}}"]
         : [];
 
-    private void RecordUnrecoveredServices() => _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+    private void RecordUnrecoveredServices() =>
+        _unrecovered.UnionWith(ExpectedServices.Where(service => !_observer.IsUp(service)));
 
     /// <summary>Returns the total downtime of a service since the first fault.</summary>
     private TimeSpan Downtime(RehearsedService service) => _steps is [var first, ..]
@@ -132,8 +134,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private void Begin(StepRun run, Action done)
     {
         _run = run;
-        _done = done;
-        _next = given[0];
+        _onFinished = done;
+        _nextFault = leadingFaults[0];
         AwaitCalm();
     }
 
@@ -144,33 +146,33 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
         if ((changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty)
-            Stage.After(Tick, KeepOff);
-        if (_moments.Observe(world, Stage.Facts, changed) is not { } transition) return;
+            Stage.After(Tick, PowerOffRevivedNodes);
+        if (_transitions.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
-        if (_struck.Count > 0) Offer($", when {transition}");
+        if (_injected.Count > 0) OfferInjection($", when {transition}");
     }
 
     /// <summary>Powers broken machines off again after a fence device has rebooted them.</summary>
-    private void KeepOff()
+    private void PowerOffRevivedNodes()
     {
         if (_keptOff.Where(Stage.Facts.HasPower) is { IsEmpty: false } revived)
-            Do(new PowerOff(NodeSelector.Of(revived)), $"power-off: {List(revived)}");
+            ExecuteStep(new PowerOff(NodeSelector.Of(revived)), $"power-off: {FormatNodeList(revived)}");
     }
 
     /// <summary>Lets the search choose whether the next fault is injected at this moment.</summary>
     /// <param name="when">Describes the moment, as a suffix for the fault's title in reports.</param>
-    private void Offer(string when)
+    private void OfferInjection(string when)
     {
-        if (_isStriking || _next is not { } fault || !Applies(fault)) return;
+        if (_isInjectionScheduled || _nextFault is not { } fault || !CanInject(fault)) return;
         var injectsNow = Choose(2) != 0;
         if (!injectsNow) return;
-        _isStriking = true;
-        Stage.After(Tick, () => Strike(fault, when));
+        _isInjectionScheduled = true;
+        Stage.After(Tick, () => Inject(fault, when));
     }
 
     /// <summary>Returns whether the fault has a target now. A lasting fault is not injected twice.</summary>
-    private bool Applies(SearchedFault fault) => fault.Applies(Stage.Facts)
-        && (fault.Lasting.Count == 0 || !_struck.Exists(each => each.Fault == fault));
+    private bool CanInject(SearchedFault fault) => fault.IsApplicable(Stage.Facts)
+        && (fault.LastingSteps.Count == 0 || !_injected.Exists(each => each.Fault == fault));
 
     private int Choose(int count)
     {
@@ -179,49 +181,49 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         return chosen;
     }
 
-    private void Strike(SearchedFault fault, string when)
+    private void Inject(SearchedFault fault, string when)
     {
-        _struck.Add((fault, when));
-        _moments.Forget();
-        _isStriking = false;
-        _keptOff |= fault.KeepsOff;
+        _injected.Add((fault, when));
+        _transitions.Reset();
+        _isInjectionScheduled = false;
+        _keptOff |= fault.NodesKeptOff;
         _lastChange = _lastNewTransition = Stage.Now;
-        foreach (var text in fault.Lasting)
+        foreach (var text in fault.LastingSteps)
         {
             var verb = (DirectVerb)space.StepOf(text).Verb;
             _steps.Add(new LoggedStep(Stage.Now, text) { Undo = Run.DoUntilUndone(verb), Kind = verb.Kind });
         }
 
-        foreach (var text in fault.Passing) Do(space.StepOf(text).Verb, text, space.StepOf(text).For);
-        _next = ChooseNextFault();
-        Offer(", at the same time");
+        foreach (var text in fault.TransientSteps) ExecuteStep(space.StepOf(text).Verb, text, space.StepOf(text).For);
+        _nextFault = ChooseNextFault();
+        OfferInjection(", at the same time");
     }
 
     /// <summary>Returns the fault that follows the injected ones; null ends the sequence.</summary>
     private SearchedFault? ChooseNextFault()
     {
-        if (_struck.Count < given.Length) return given[_struck.Count];
-        if (_struck.Count >= space.Depth) return null;
+        if (_injected.Count < leadingFaults.Length) return leadingFaults[_injected.Count];
+        if (_injected.Count >= space.Depth) return null;
         // Choice 0 gives the index -1, which stands for no further fault.
         var index = Choose(space.Faults.Count + 1) - 1;
         return space.Faults.ElementAtOrDefault(index);
     }
 
-    private void Do(Verb verb, string text, SpanDistribution? lasts = null)
+    private void ExecuteStep(Verb verb, string text, SpanDistribution? duration = null)
     {
         _steps.Add(new LoggedStep(Stage.Now, text));
-        Run.Do(verb, lasts, () => _lastChange = Stage.Now);
+        Run.Do(verb, duration, () => _lastChange = Stage.Now);
     }
 
-    /// <summary>Polls the cluster, and calls <see cref="OnCalm"/> whenever it has settled.</summary>
+    /// <summary>Polls the cluster, and calls <see cref="TryStartNextPhase"/> whenever it has settled.</summary>
     private void AwaitCalm() => Stage.After(PollInterval, () =>
     {
-        _overAt = Stage.Now;
+        _lastPollTime = Stage.Now;
         // Stop at a fence loop: it never ends, and the rest of the run would reveal nothing more about the
         // configuration.
         if (Stage is SimStage stage && stage.HasBroken(ServicesTestbed.NoFenceLoop)) Stage.Stop();
-        else if (_isStriking || !IsCalm() || OnCalm()) AwaitCalm();
-        else _done();
+        else if (_isInjectionScheduled || !IsCalm() || TryStartNextPhase()) AwaitCalm();
+        else _onFinished();
     });
 
     /// <summary>
@@ -232,15 +234,15 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         var now = Stage.Now;
         var waits = space.Waits;
-        if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
+        if (_repairAttempts == 0 && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNewTransition >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
-        var expected = _repairs > 0 ? ExpectedAfterRepair() : Wanted;
+        var expected = _repairAttempts > 0 ? ExpectedAfterRepair() : ExpectedServices;
         var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
         if (isPending && IsFullyRepaired()) return false;
         var wait = RequiredQuietTime(isPending);
-        if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
+        if (_repairAttempts == 0) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         var isQuiet = now - _lastChange >= wait;
         var isOnlyRepeating = now - _lastNewTransition >= wait + waits.Down;
         return now >= waits.Start && (isQuiet || isOnlyRepeating);
@@ -249,7 +251,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool HasUnnoticedFailure() =>
         space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
 
-    private bool IsFullyRepaired() => _repairs > 0 && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
+    private bool IsFullyRepaired() =>
+        _repairAttempts > 0 && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
 
     private bool AreAllNodesUp() => Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) == Stage.Cluster.AllNodes;
 
@@ -259,34 +262,35 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     {
         var waits = space.Waits;
         if (IsLastingFaultAlone) return waits.Busy;
-        if (!_observer.Unconfirmed.IsEmpty) return waits.Unfenced;
+        if (!_observer.UncleanNodes.IsEmpty) return waits.Unfenced;
         return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
     }
 
-    private bool Lacks(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
+    private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
 
     private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
-        _steps.Exists(each => each.Undo is not null) ? Wanted : space.Cluster.Running;
+        _steps.Exists(each => each.Undo is not null) ? ExpectedServices : space.Cluster.RunningServices;
 
     /// <summary>Takes the next action once the cluster is calm: injects the next fault, or repairs.</summary>
     /// <returns>False if nothing is left to do.</returns>
-    private bool OnCalm()
+    private bool TryStartNextPhase()
     {
         _lastChange = _lastNewTransition = Stage.Now;
-        if (_struck.Count == 0) OnRest?.Invoke(Stage.Facts);
-        if (_next is { } fault)
+        if (_injected.Count == 0) OnFirstCalm?.Invoke(Stage.Facts);
+        if (_nextFault is { } fault)
         {
-            if (Applies(fault)) Strike(fault, _struck.Count == 0 ? "" : ", when the cluster is calm");
+            if (CanInject(fault)) Inject(fault, _injected.Count == 0 ? "" : ", when the cluster is calm");
             else Stage.Stop();
             return true;
         }
 
         // A repair would hide that the cluster could have recovered without it. So leave the faults, and let the
         // invariant 'converges' (L1) judge.
-        if (_repairs == 0 && !Wanted.All(_observer.IsUp) && Lacks(ResourcesTestbed.Converges)) return false;
-        if (_repairs == 0) RecordUnrecoveredServices();
+        if (_repairAttempts == 0 && !ExpectedServices.All(_observer.IsUp) && IsUnsatisfied(ResourcesTestbed.Converges))
+            return false;
+        if (_repairAttempts == 0) RecordUnrecoveredServices();
         if (TryRepair()) return true;
-        _needsCommand = !space.Cluster.Running.All(_observer.IsUp);
+        _needsCommand = !space.Cluster.RunningServices.All(_observer.IsUp);
         if (_needsCommand) RecordUnrecoveredServices();
         return false;
     }
@@ -298,8 +302,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool TryRepair()
     {
         _keptOff = NodeSet.Empty;
-        var mayStart = _repairs < MostRepairs && !AreAllNodesUp();
-        _repairs++;
+        var mayStart = _repairAttempts < MaxRepairAttempts && !AreAllNodesUp();
+        _repairAttempts++;
         var hasRepaired = TryUndo(commands: false);
         if (mayStart) Stage.After(Tick, StartNodes);
         return hasRepaired || mayStart || TryUndo(commands: true);
@@ -308,29 +312,29 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     /// <summary>Reverts either the operator commands or the faults, and returns whether any was in force.</summary>
     private bool TryUndo(bool commands)
     {
-        var due = _steps.FindAll(each => each.Undo is not null && each.IsCommand == commands);
-        foreach (var step in due) step.End(Stage.Now);
-        return due.Count > 0;
+        var activeSteps = _steps.FindAll(each => each.Undo is not null && each.IsCommand == commands);
+        foreach (var step in activeSteps) step.End(Stage.Now);
+        return activeSteps.Count > 0;
     }
 
     private void StartNodes()
     {
         var all = Stage.Cluster.AllNodes;
         var facts = Stage.Facts;
-        if (all.Where(node => !facts.HasPower(node)) is { IsEmpty: false } dark)
-            Do(new PowerOn(NodeSelector.Of(dark)), $"power-on: {List(dark)}");
-        if (all.Where(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } dead)
-            Do(
-                new Restart(NodeSelector.Of(dead), SpanDistribution.Zero) { JoinTimeout = PollInterval },
-                $"restart: {{node: {List(dead)}, down-for: 0s, join-timeout: {TimeText.Write(PollInterval)}}}");
+        if (all.Where(node => !facts.HasPower(node)) is { IsEmpty: false } poweredOff)
+            ExecuteStep(new PowerOn(NodeSelector.Of(poweredOff)), $"power-on: {FormatNodeList(poweredOff)}");
+        if (all.Where(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } withoutDaemon)
+            ExecuteStep(
+                new Restart(NodeSelector.Of(withoutDaemon), SpanDistribution.Zero) { JoinTimeout = PollInterval },
+                $"restart: {{node: {FormatNodeList(withoutDaemon)}, down-for: 0s, join-timeout: {TimeText.Write(PollInterval)}}}");
     }
 
-    private string List(NodeSet nodes) => $"[{string.Join(", ", nodes.Select(Stage.Cluster.NameOf))}]";
+    private string FormatNodeList(NodeSet nodes) => $"[{string.Join(", ", nodes.Select(Stage.Cluster.NameOf))}]";
 
     /// <summary>An action of this run, logged as a step of the scenario that replays it.</summary>
     private sealed class LoggedStep(TimeSpan at, string text)
     {
-        private string _lasts = "";
+        private string _durationText = "";
 
         public TimeSpan At => at;
 
@@ -345,14 +349,14 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         {
             Undo?.Invoke();
             Undo = null;
-            _lasts = $"for: {TimeText.Write(now - at)}, ";
+            _durationText = $"for: {TimeText.Write(now - at)}, ";
         }
 
         public override string ToString()
         {
             // A hang that was never repaired still needs a duration, so give it one that outlasts the run.
-            var lasts = Undo is not null && Kind?.For == UseOfFor.Needed ? "for: 24h, " : _lasts;
-            return $"at: {TimeText.Write(at)}, {lasts}{text}";
+            var duration = Undo is not null && Kind?.For == UseOfFor.Needed ? "for: 24h, " : _durationText;
+            return $"at: {TimeText.Write(at)}, {duration}{text}";
         }
     }
 

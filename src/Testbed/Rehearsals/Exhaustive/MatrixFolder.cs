@@ -13,69 +13,71 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
     /// <summary>
     /// The maximum number of events listed for a run. A run that loops has thousands, and the first ones show the loop.
     /// </summary>
-    private const int MostEvents = 150;
+    private const int MaxEvents = 150;
 
     /// <summary>Returns the command line that replays the scenario of a cell.</summary>
-    public static string Repeat(string folder, string id) =>
+    public static string ReplayCommandOf(string folder, string id) =>
         $"{CommandText.Program} sim run {CommandText.Quoted(Path.Combine(folder, $"{id}.yaml"))}";
 
     /// <param name="timelines">The number of worst cells that get a page with every event.</param>
     public void Save(int timelines, int jobs, Terminal terminal, CancellationToken stop)
     {
         // Delete old files, or the timeline of an earlier search would lie beside a new scenario of the same name.
-        foreach (var path in Directory.GetFiles(folder).Where(each => OwnFile().IsMatch(Path.GetFileName(each))))
+        foreach (var path in Directory.GetFiles(folder)
+            .Where(each => GeneratedFileName().IsMatch(Path.GetFileName(each))))
             File.Delete(path);
         var ranked = report.Ranked.ToList();
         // Cells that break an invariant get their full timeline first.
         var cellsByPriority = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell));
-        var recorded = cellsByPriority.Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
+        var idsWithTimeline = cellsByPriority.Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
         var rows = ranked.OrderBy(each => report.NumberOf(each.Cell.Second)).ToLookup(each => each.Cell.First);
         using var progress = new ProgressLine(terminal, rows.Count);
         OrderedWork<MatrixFault, int>.Run(
             report.Matrix.Faults.Where(each => rows.Contains(each.Name)), SaveRow,
             done => progress.Advance("rows of timelines", done), jobs, stop);
         TextFile.Save(
-            Path.Combine(folder, RehearsalFolder.Page),
-            page => new MatrixPage(report, page).WriteMatrix(hasRows: true));
+            Path.Combine(folder, RehearsalFolder.IndexFile),
+            page => new MatrixPage(report, page).WriteMatrix(hasRowPages: true));
 
         int SaveRow(MatrixFault first)
         {
             var runs = rows[first.Name]
-                .Select(each => (each.Cell, each.Worst, Replay(each.Cell, each.Worst, recorded)));
+                .Select(each => (each.Cell, each.Worst, SaveAndReplay(each.Cell, each.Worst, idsWithTimeline)));
             TextFile.Save(
                 Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(first.Name))),
-                page => new MatrixPage(report, page).WriteRow(first, runs, recorded));
+                page => new MatrixPage(report, page).WriteRow(first, runs, idsWithTimeline));
             return 1; // The number of rows done, for the progress line.
         }
     }
 
     /// <summary>
-    /// Saves the scenario of a cell's worst run, and its timeline if the cell is in <paramref name="recorded"/>.
+    /// Saves the scenario of a cell's worst run, and its timeline if the cell is in <paramref name="idsWithTimeline"/>.
     /// </summary>
     /// <returns>The key events of the run since the first fault, one line each.</returns>
-    private IEnumerable<string> Replay(MatrixCell cell, SequenceOutcome worst, HashSet<string> recorded)
+    private IEnumerable<string> SaveAndReplay(MatrixCell cell, SequenceOutcome worst, HashSet<string> idsWithTimeline)
     {
         var id = report.IdOf(cell);
         var text = report.ScenarioOf(cell, worst);
         TextFile.Save(Path.Combine(folder, $"{id}.yaml"), writer => writer.Write(text));
-        var scenario = RehearsedCluster.ReadWhole(text);
-        if (recorded.Contains(id))
+        var scenario = RehearsedCluster.ParseScenario(text);
+        if (idsWithTimeline.Contains(id))
             TimelineFile.WriteTo(
                 Path.Combine(folder, $"{id}.html"),
-                TimelineRun.Make(scenario, worst.Seed, withChanges: false) with { Repeat = Repeat(folder, id) });
+                TimelineRun.Record(scenario, worst.Seed, withChanges: false) with { Repeat =
+                    ReplayCommandOf(folder, id) });
         var run = ScenarioRunner.Run(scenario, worst.Seed);
         var firstFaultIndex = scenario.Steps.Count - worst.Steps.Count;
-        var first = run.Deeds.FirstOrDefault(each => each.Step.Index >= firstFaultIndex);
-        var events = run.Story.Where(each => each.Time >= first?.At.Ticks).ToList();
-        return events.Take(MostEvents).Select(each => Describe(each, scenario)).Distinct()
-            .Concat(events.Count > MostEvents ? [$"and {events.Count - MostEvents} more"] : []);
+        var firstFaultAction = run.Deeds.FirstOrDefault(each => each.Step.Index >= firstFaultIndex);
+        var events = run.Story.Where(each => each.Time >= firstFaultAction?.At.Ticks).ToList();
+        return events.Take(MaxEvents).Select(each => Describe(each, scenario)).Distinct()
+            .Concat(events.Count > MaxEvents ? [$"and {events.Count - MaxEvents} more"] : []);
     }
 
     private static string Describe(KeyEvent change, Scenario scenario) =>
-        $"{Words.Moment(new TimeSpan(change.Time)),11}  "
+        $"{HumanFormat.RunTime(new TimeSpan(change.Time)),11}  "
         + $"{(change.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{change.Text}";
 
     /// <summary>Matches the names of the cell files and row pages that this class writes.</summary>
     [GeneratedRegex(@"\A(faults-\d+-\d+\.(yaml|html)|row-\d+\.html)\z")]
-    private static partial Regex OwnFile();
+    private static partial Regex GeneratedFileName();
 }

@@ -16,18 +16,18 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         if (Folder is not null)
         {
             var shard = ShardOf(matrix);
-            WholeFile.Write(CampaignFile.PathOf(Folder, shard), report.WriteJson);
-            WholeFile.Write(
-                CampaignFile.PathOf(Folder, shard, JUnitDocument.FileName),
+            AtomicOutputFile.Write(CampaignFile.GetPath(Folder, shard), report.WriteJson);
+            AtomicOutputFile.Write(
+                CampaignFile.GetPath(Folder, shard, JUnitDocument.FileName),
                 stream => MatrixTables.WriteJUnit(report, stream));
-            WholeFile.Write(
-                CampaignFile.PathOf(Folder, shard, MatrixTables.CsvFile),
+            AtomicOutputFile.Write(
+                CampaignFile.GetPath(Folder, shard, MatrixTables.CsvFile),
                 stream => MatrixTables.WriteCsv(report, stream));
             if (matrix.Shard is null) new MatrixFolder(Folder, report).Save(Timelines, Jobs, terminal, stop);
         }
 
         if (Format == "json") terminal.WriteBytes(report.WriteJson);
-        else if (Format == "html") new MatrixPage(report, terminal.Output).WriteMatrix(hasRows: false);
+        else if (Format == "html") new MatrixPage(report, terminal.Output).WriteMatrix(hasRowPages: false);
         else new MatrixText(report, terminal).Write(Folder);
         return matrix.ExitCode;
     }
@@ -44,9 +44,9 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
             var matrix = json.Deserialize(MatrixJson.Default.FaultMatrix) ?? throw new FormatException("it is null");
             return matrix with { Shard = ShardOf(matrix) == Shard.Whole ? null : matrix.Shard };
         }
-        catch (JsonException fault)
+        catch (JsonException exception)
         {
-            throw new FormatException(fault.Message, fault);
+            throw new FormatException(exception.Message, exception);
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
     }
 
     /// <summary>Merges the shards. Each has every N-th cell, so interleaving them restores the order.</summary>
-    public static FaultMatrix Sum(IReadOnlyList<FaultMatrix> shards) => shards[0] with
+    public static FaultMatrix Merge(IReadOnlyList<FaultMatrix> shards) => shards[0] with
     {
         Shard = null,
         WallSeconds = shards.Max(each => each.WallSeconds),

@@ -11,64 +11,66 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
 
     public static string FileOfRow(int number) => $"row-{number}.html";
 
-    /// <param name="hasRows">Whether the row pages are in the same folder, so that cells can link to them.</param>
-    public void WriteMatrix(bool hasRows)
+    /// <param name="hasRowPages">Whether the row pages are in the same folder, so that cells can link to them.</param>
+    public void WriteMatrix(bool hasRowPages)
     {
         WriteHead($"Combinations of faults in {_matrix.Cluster}");
-        var weakness = report.Weakness is { } text ? $"<strong>{Text(text)}</strong><br>" : "";
+        var weakness = report.SingleFaultWarning is { } text ? $"<strong>{HtmlEncode(text)}</strong><br>" : "";
         page.WriteLine($"""
-            <p><strong class="{(_matrix.ExitCode == ExitCode.Success ? "good" : "bad")}">{Text(report.Verdict)}</strong>
-            <span class="quiet">{report.Size}</span><br>{weakness}{Rehearsal.Caveat}</p>
-            <p class="note">{string.Join("<br>", report.Totals.Select(Text))}</p>
+            <p><strong class="{(_matrix.ExitCode == ExitCode.Success ? "good" : "bad")}">{HtmlEncode(report.Verdict)}</strong>
+            <span class="quiet">{report.SizeText}</span><br>{weakness}{Rehearsal.Caveat}</p>
+            <p class="note">{string.Join("<br>", report.Totals.Select(HtmlEncode))}</p>
             """);
-        WriteList("Broken invariants", report.Failures.Select(each => Link(each.Cell, Text(each.Text), hasRows)));
-        var keys = MatrixReport.Legend
+        WriteList("Broken invariants",
+            report.Failures.Select(each => LinkToRowPage(each.Cell, HtmlEncode(each.Text), hasRowPages)));
+        var legend = MatrixReport.Legend
             .Select(each => $"<span><i class=\"{each.Style}\">{each.Signs}</i> {each.Meaning}</span>");
-        var heads = report.Columns.Select(each => each is null
+        var columnHeaders = report.Columns.Select(each => each is null
             ? "<th scope=\"col\"><span>no second fault</span>"
             : $"<th scope=\"col\"><span>{Label(each)}</span>");
         page.WriteLine($"""
-            <p class="note keys">{string.Join('\n', keys)}</p>
+            <p class="note keys">{string.Join('\n', legend)}</p>
             <div class="wide" tabindex="0"><table class="matrix">
-            <thead><tr><th scope="col">First fault, and then →{string.Concat(heads)}<tbody>
+            <thead><tr><th scope="col">First fault, and then →{string.Concat(columnHeaders)}<tbody>
             """);
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
         {
             var cells = fault.SameAs is { } twin
                 ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
-                : string.Concat(report.Columns.Select(second => Cell(report.CellOf(fault, second), hasRows)));
+                : string.Concat(report.Columns.Select(second => CellHtml(report.CellOf(fault, second), hasRowPages)));
             page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + cells);
         }
 
         page.WriteLine($"""
             </table></div><p class="note">A cell shows the worst moment of the second fault, and is blank if that has no
-            target. {(hasRows ? "It leads to the timeline of that run, and to a scenario that replays it." : "")}</p>
+            target. {(hasRowPages ? "It leads to the timeline of that run, and to a scenario that replays it." : "")}</p>
             """);
-        WriteList("Assumed equal", _matrix.AssumedEqual.Select(Text));
-        WriteList("Assumptions", _matrix.Assumptions.Select(Text));
+        WriteList("Assumed equal", _matrix.AssumedEqual.Select(HtmlEncode));
+        WriteList("Assumptions", _matrix.Assumptions.Select(HtmlEncode));
         page.WriteLine("</html>");
     }
 
     /// <param name="runs">The worst run of each cell, with its key events.</param>
-    /// <param name="recorded">The ids of the cells that have a page with every event.</param>
+    /// <param name="idsWithTimeline">The ids of the cells that have a page with every event.</param>
     public void WriteRow(
         MatrixFault first, IEnumerable<(MatrixCell Cell, SequenceOutcome Worst, IEnumerable<string> Events)> runs,
-        IReadOnlySet<string> recorded)
+        IReadOnlySet<string> idsWithTimeline)
     {
         WriteHead($"First fault: {first.Title}");
-        page.WriteLine($"<p><a href=\"{RehearsalFolder.Page}\">All faults of {Text(_matrix.Cluster)}</a></p>");
+        page.WriteLine(
+            $"<p><a href=\"{RehearsalFolder.IndexFile}\">All faults of {HtmlEncode(_matrix.Cluster)}</a></p>");
         foreach (var (cell, worst, events) in runs)
         {
             var id = report.IdOf(cell);
-            var all = recorded.Contains(id)
+            var timelineHint = idsWithTimeline.Contains(id)
                 ? $"<a href=\"{id}.html\">Every event</a>."
                 : $"For every event: <code>ocf sim timeline {id}.yaml</code>";
             page.WriteLine($"""
-                <h2 id="{id}">{Text(MatrixReport.Story(worst))}</h2>
-                <p class="{(cell.FailedRuns > 0 ? "bad" : "")}">{Text(MatrixReport.ResultOf(worst))}.
-                <span class="quiet">The worst of {Words.Count(cell.Runs, "run")}.</span></p>
-                <p class="note"><a href="{id}.yaml">Scenario</a>. {all}</p>
-                <pre>{Text(string.Join('\n', events))}</pre>
+                <h2 id="{id}">{HtmlEncode(MatrixReport.DescribeFaults(worst))}</h2>
+                <p class="{(cell.FailedRuns > 0 ? "bad" : "")}">{HtmlEncode(MatrixReport.DescribeResult(worst))}.
+                <span class="quiet">The worst of {HumanFormat.Count(cell.Runs, "run")}.</span></p>
+                <p class="note"><a href="{id}.yaml">Scenario</a>. {timelineHint}</p>
+                <pre>{HtmlEncode(string.Join('\n', events))}</pre>
                 """);
         }
 
@@ -76,11 +78,11 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     }
 
     /// <summary>Returns a fault's title with its number, which also appears in the file names of its cells.</summary>
-    private string Label(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {Text(fault.Title)}";
+    private string Label(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {HtmlEncode(fault.Title)}";
 
-    private string TitleOf(string fault) => Text(_matrix.Faults[report.NumberOf(fault) - 1].Title);
+    private string TitleOf(string fault) => HtmlEncode(_matrix.Faults[report.NumberOf(fault) - 1].Title);
 
-    private void WriteHead(string title) => page.WriteLine(RehearsalPage.Head(title));
+    private void WriteHead(string title) => page.WriteLine(RehearsalPage.RenderHead(title));
 
     private void WriteList(string title, IEnumerable<string> items)
     {
@@ -88,14 +90,14 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
         if (list != "") page.WriteLine($"<h2>{title}</h2><ul>{list}</ul>");
     }
 
-    private string Cell(MatrixCell? cell, bool hasRows)
+    private string CellHtml(MatrixCell? cell, bool hasRowPages)
     {
         var (sign, style) = MatrixReport.SignOf(cell);
         if (cell?.Worst is not { } worst) return $"<td class=\"{style}\">{sign}";
-        var title = Text($"{MatrixReport.Story(worst)}: {MatrixReport.ResultOf(worst)}");
-        return $"<td class=\"{style}\" title=\"{title}\">{Link(cell, $"{sign}", hasRows)}";
+        var title = HtmlEncode($"{MatrixReport.DescribeFaults(worst)}: {MatrixReport.DescribeResult(worst)}");
+        return $"<td class=\"{style}\" title=\"{title}\">{LinkToRowPage(cell, $"{sign}", hasRowPages)}";
     }
 
-    private string Link(MatrixCell cell, string html, bool hasRows) =>
-        hasRows ? $"<a href=\"{FileOfRow(report.NumberOf(cell.First))}#{report.IdOf(cell)}\">{html}</a>" : html;
+    private string LinkToRowPage(MatrixCell cell, string html, bool hasRowPages) =>
+        hasRowPages ? $"<a href=\"{FileOfRow(report.NumberOf(cell.First))}#{report.IdOf(cell)}\">{html}</a>" : html;
 }

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 internal sealed class MatrixReport(FaultMatrix matrix)
 {
     /// <summary>The number of the column that has no second fault.</summary>
-    public const int Alone = 0;
+    public const int NoSecondFault = 0;
 
     private readonly Dictionary<string, int> _numbers =
         matrix.Faults.Index().ToDictionary(each => each.Item.Name, each => each.Index + 1);
@@ -31,8 +31,9 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>The second faults; null stands for none.</summary>
     public IReadOnlyList<MatrixFault?> Columns { get; } = [null, .. matrix.Depth > 1 ? matrix.Faults : []];
 
-    public string Size => $"sequences of up to {Words.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} "
-        + $"faults and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
+    public string SizeText =>
+        $"sequences of up to {HumanFormat.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} "
+            + $"faults and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
 
     /// <summary>Each cell with its worst run, sorted with the worst first.</summary>
     public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> Ranked =>
@@ -45,18 +46,19 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public IEnumerable<(MatrixCell Cell, string Text)> Failures =>
         from each in Ranked
         from broken in each.Worst.Broken
-        group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant, broken.Cause) into same
-        orderby same.Key.IsSafety descending
-        let first = same.MinBy(each => each.Worst.Faults.Count)
-        select (first.Cell, $"{same.Key.Invariant} fails in {Words.Count(same.Count(), "cell")}. "
-            + $"{Story(first.Worst)}: {first.broken.Explanation}. {same.Key.Cause}".TrimEnd());
+        group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant, broken.Cause) into sameViolation
+        orderby sameViolation.Key.IsSafety descending
+        let first = sameViolation.MinBy(each => each.Worst.Faults.Count)
+        select (first.Cell,
+            $"{sameViolation.Key.Invariant} fails in {HumanFormat.Count(sameViolation.Count(), "cell")}. "
+                + $"{DescribeFaults(first.Worst)}: {first.broken.Explanation}. {sameViolation.Key.Cause}".TrimEnd());
 
     /// <summary>The cells that exceed <c>--max-downtime</c>, those with one fault first.</summary>
     public IEnumerable<(MatrixCell Cell, string Text)> OverLimit =>
         from each in Ranked
         where matrix.ExceedsLimit(each.Cell)
         orderby each.Cell.Second is not null
-        select (each.Cell, $"{Story(each.Worst)}: {ResultOf(each.Worst)}.");
+        select (each.Cell, $"{DescribeFaults(each.Worst)}: {DescribeResult(each.Worst)}.");
 
     public string Verdict
     {
@@ -66,11 +68,12 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 return "Some of these faults can destroy data in this cluster.";
             if (matrix.Cells.Any(each => each.FailedRuns > 0))
                 return "No sequence that was tried is unsafe, but in some the cluster does not react as it should.";
-            if (!matrix.Passed) return $"The downtime exceeds the limit in {Words.Count(OverLimit.Count(), "cell")}.";
+            if (!matrix.Passed)
+                return $"The downtime exceeds the limit in {HumanFormat.Count(OverLimit.Count(), "cell")}.";
             if (matrix.ExitCode != ExitCode.Success)
                 return "No sequence that was tried breaks an invariant, but not all have a verdict.";
             if (matrix.Shard is not null) return "No sequence of this shard breaks an invariant.";
-            return $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant.";
+            return $"No sequence of up to {HumanFormat.Count(matrix.Depth, "fault")} breaks an invariant.";
         }
     }
 
@@ -78,13 +81,13 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// A warning about single faults after which a service stays down; null if the cluster survives each one. It
     /// accompanies the verdict, because a cluster that never fails over breaks no invariant either.
     /// </summary>
-    public string? Weakness
+    public string? SingleFaultWarning
     {
         get
         {
             var fatal = matrix.Faults.Where(IsFatalAlone).ToList();
             if (fatal.Count == 0 || matrix.Shard is not null) return null;
-            var count = Words.Number(fatal.Count);
+            var count = HumanFormat.Number(fatal.Count);
             return $"A service does not return by itself after {count} of the single faults and commands, "
                 + $"such as: {fatal[0].Title}. A rehearsal without --exhaustive gives causes and remedies.";
         }
@@ -95,43 +98,44 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     {
         get
         {
-            var cells = matrix.Cells.ToLookup(each => SignOf(each).Style);
-            var survived = cells["none"].Concat(cells["time"]).Concat(cells["long"]).ToList();
+            var cellsByStyle = matrix.Cells.ToLookup(each => SignOf(each).Style);
+            var survived = cellsByStyle["none"].Concat(cellsByStyle["time"]).Concat(cellsByStyle["long"]).ToList();
             var longest = survived.Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
             if (matrix.Cells.Any(each => each.FailedRuns > 0))
                 yield return $"cells that fail: {Count("unsafe")} unsafe, {Count("broken")} in liveness";
-            yield return $"{Words.Count(survived.Count, "cell")} without an operator, down for at most "
-                + $"{Time(longest)}; {Count("repair")} down until repaired; "
+            yield return $"{HumanFormat.Count(survived.Count, "cell")} without an operator, down for at most "
+                + $"{FormatSeconds(longest)}; {Count("repair")} down until repaired; "
                 + $"{Count("command")} need a command after that";
-            var open = matrix.Cells.Count(each => !each.Exhausted);
-            var whyNotExhausted = open > 0
-                ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
+            var unfinishedCells = matrix.Cells.Count(each => !each.Exhausted);
+            var whyNotExhausted = unfinishedCells > 0
+                ? $"not exhausted: the search ended before {unfinishedCells} of {matrix.Cells.Count} cells;"
                 : "not exhausted until 'ocf sim merge' has all shards;";
             var coverage = matrix.Exhausted ? "exhausted:" : whyNotExhausted;
-            yield return $"{coverage} {Words.Count(matrix.Runs, "run")}, "
-                + $"{Words.Count(matrix.ChoicePoints, "choice point")}, "
-                + $"in {Words.Span(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
+            yield return $"{coverage} {HumanFormat.Count(matrix.Runs, "run")}, "
+                + $"{HumanFormat.Count(matrix.ChoicePoints, "choice point")}, "
+                + $"in {HumanFormat.Duration(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
             var exemptions = matrix.Cells.SelectMany(each => each.Exemptions)
                 .GroupBy(each => each.Key, each => each.Value)
-                .OrderByDescending(each => each.Sum()).Select(each => $"{each.Key} in {Words.Number(each.Sum())}");
+                .OrderByDescending(each => each.Sum())
+                .Select(each => $"{each.Key} in {HumanFormat.Number(each.Sum())}");
             if (new ExcusedRuns(matrix.Runs, matrix.ExcusedRuns) is { Excused: > 0, Line: { } line })
                 yield return $"{line}: {string.Join(", ", exemptions)}";
 
-            string Count(string style) => Words.Number(cells[style].Count());
+            string Count(string style) => HumanFormat.Number(cellsByStyle[style].Count());
         }
     }
 
-    private decimal Limit => matrix.MaxDowntimeSeconds ?? 0;
+    private decimal MaxDowntimeSeconds => matrix.MaxDowntimeSeconds ?? 0;
 
-    public static string Time(decimal seconds) => Rehearsal.Time(TimeSpan.FromSeconds((double)seconds));
+    public static string FormatSeconds(decimal seconds) => Rehearsal.FormatTime(TimeSpan.FromSeconds((double)seconds));
 
-    public static string Story(SequenceOutcome run) => string.Join("; then ", run.Faults);
+    public static string DescribeFaults(SequenceOutcome run) => string.Join("; then ", run.Faults);
 
     /// <summary>Null if the fault has no row, or the cell is in another shard.</summary>
     public MatrixCell? CellOf(MatrixFault first, MatrixFault? second) =>
         _cells.GetValueOrDefault((first.Name, second?.Name));
 
-    public int NumberOf(string? fault) => fault is null ? Alone : _numbers[fault];
+    public int NumberOf(string? fault) => fault is null ? NoSecondFault : _numbers[fault];
 
     /// <summary>
     /// Returns the id that names a cell's files. It uses numbers, because the names of faults could be too long.
@@ -159,23 +163,23 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         _ => ((char)('0' + Math.Ceiling(cell.WorstDowntimeSeconds / 10)), "time"),
     };
 
-    public static string ResultOf(SequenceOutcome run) => run switch
+    public static string DescribeResult(SequenceOutcome run) => run switch
     {
         { Broken: [var broken, ..] } =>
             $"{broken.Invariant} fails: {broken.Explanation}. {broken.Cause}".TrimEnd(' ', '.'),
         { Undecided: { } why } => $"no verdict: {why}",
         { Operator: OperatorNeed.Command } => "after the repair the cluster needs an operator's command",
-        { Operator: OperatorNeed.Repair } => $"down until repaired: {Rehearsal.List(run.DownUntilRepaired)}",
-        { LongestDown: { } service } => $"{service} is down for {Time(run.DowntimeSeconds)}",
+        { Operator: OperatorNeed.Repair } => $"down until repaired: {Rehearsal.FormatList(run.DownUntilRepaired)}",
+        { LongestDown: { } service } => $"{service} is down for {FormatSeconds(run.DowntimeSeconds)}",
         _ => "no service is down",
     };
 
     /// <summary>Returns the scenario file that replays a run of a cell.</summary>
     public string ScenarioOf(MatrixCell cell, SequenceOutcome run)
     {
-        var summary = $"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ");
+        var summary = $"{DescribeFaults(run)}: {DescribeResult(run)}.".ReplaceLineEndings(" ");
         var scenario = matrix.Scenario.Write(IdOf(cell), $"# {summary}\n", run.Seed, run.Steps);
-        TimeSpan? exceededLimit = matrix.ExceedsLimit(cell) ? TimeSpan.FromSeconds((double)Limit) : null;
+        TimeSpan? exceededLimit = matrix.ExceedsLimit(cell) ? TimeSpan.FromSeconds((double)MaxDowntimeSeconds) : null;
         return scenario + DowntimeLimit.Write(exceededLimit);
     }
 

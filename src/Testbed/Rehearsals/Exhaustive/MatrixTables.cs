@@ -17,17 +17,17 @@ internal static class MatrixTables
     {
         var suites = CellsWithRuns(report).GroupBy(cell => cell.First).Select(row => new JUnitSuite(
             $"{report.Matrix.Cluster}.{row.Key}", File: "", TimeSpan.Zero,
-            [.. row.Select(cell => Case(cell, report))]));
+            [.. row.Select(cell => ToTestCase(cell, report))]));
         JUnitDocument.Write(suites, TimeSpan.FromSeconds((double)report.Matrix.WallSeconds), stream);
     }
 
     public static void WriteCsv(MatrixReport report, Stream stream) =>
-        CsvTable.Write(Header, CellsWithRuns(report).Select(cell => Row(cell, report)), stream);
+        CsvTable.Write(Header, CellsWithRuns(report).Select(cell => ToCsvRow(cell, report)), stream);
 
     private static IEnumerable<MatrixCell> CellsWithRuns(MatrixReport report) =>
         report.Matrix.Cells.Where(cell => cell.Runs > 0 || !cell.Exhausted);
 
-    private static JUnitCase Case(MatrixCell cell, MatrixReport report)
+    private static JUnitCase ToTestCase(MatrixCell cell, MatrixReport report)
     {
         var name = cell.Second is null ? "alone" : $"then {cell.Second}";
         var outcome = OutcomeOf(cell, report);
@@ -40,10 +40,11 @@ internal static class MatrixTables
         var isUnfinished = result == JUnitResult.Error && cell.Worst?.Undecided is null;
         if (cell.Worst is not { } worst || isUnfinished)
             return new JUnitCase(name, result, outcome, "the search ended before the last sequence of this cell");
-        return new JUnitCase(name, result, outcome, MatrixReport.ResultOf(worst), MatrixReport.Story(worst));
+        return new JUnitCase(
+            name, result, outcome, MatrixReport.DescribeResult(worst), MatrixReport.DescribeFaults(worst));
     }
 
-    private static string[] Row(MatrixCell cell, MatrixReport report) =>
+    private static string[] ToCsvRow(MatrixCell cell, MatrixReport report) =>
     [
         cell.First, cell.Second ?? "", OutcomeOf(cell, report), Cell(cell.Runs), Cell(cell.FailedRuns),
         Cell(cell.ExcusedRuns), Cell(cell.WorstDowntimeSeconds, "F3"), cell.Worst is null ? "" : report.IdOf(cell),

@@ -3,25 +3,28 @@ namespace Ocf.Cli;
 /// <summary>Prints an exhaustive rehearsal in a terminal, as a table with one character for each cell.</summary>
 internal sealed class MatrixText(MatrixReport report, Terminal terminal)
 {
-    private const int MostListed = 10;
+    private const int MaxListed = 10;
 
     private readonly FaultMatrix _matrix = report.Matrix;
     private readonly TextWriter _output = terminal.Output;
-    private readonly int _digits = $"{report.Matrix.Faults.Count}".Length;
-    private readonly int _width = report.Matrix.Faults.Max(each => each.Title.Length);
+    private readonly int _numberWidth = $"{report.Matrix.Faults.Count}".Length;
+    private readonly int _titleWidth = report.Matrix.Faults.Max(each => each.Title.Length);
 
     /// <param name="folder">Where the results are; null if none were written.</param>
     public void Write(string? folder)
     {
         var verdict =
-            _matrix.ExitCode == ExitCode.Success ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
-        if (report.Weakness is { } weakness) verdict += $"\n{weakness}";
-        _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.Size}\n{Rehearsal.Caveat}");
+            _matrix.ExitCode == ExitCode.Success
+                ? terminal.ColorSuccess(report.Verdict)
+                : terminal.ColorFailure(report.Verdict);
+        if (report.SingleFaultWarning is { } weakness) verdict += $"\n{weakness}";
+        _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.SizeText}\n{Rehearsal.Caveat}");
         if (_matrix.Shard is null) WriteTable();
-        WriteList("Broken invariants", report.Failures.Select(each => WithReplay(each.Cell, each.Text, folder)));
+        WriteList(
+            "Broken invariants", report.Failures.Select(each => AppendReplayCommand(each.Cell, each.Text, folder)));
         WriteList(
             "The worst cells over the limit",
-            report.OverLimit.Take(MostListed).Select(each => WithReplay(each.Cell, each.Text, folder)));
+            report.OverLimit.Take(MaxListed).Select(each => AppendReplayCommand(each.Cell, each.Text, folder)));
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
@@ -30,36 +33,37 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         {
             (null, null) => "With '--results DIR' each cell comes with its timeline and a scenario that replays it.",
             (null, _) => "With '--results DIR' the shard is kept for 'ocf sim merge'.",
-            (_, null) => $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}",
-            _ => $"The shard is in {CampaignFile.PathOf(folder, MatrixOutput.ShardOf(_matrix))}",
+            (_, null) => $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.IndexFile)}",
+            _ => $"The shard is in {CampaignFile.GetPath(folder, MatrixOutput.ShardOf(_matrix))}",
         });
     }
 
-    private string WithReplay(MatrixCell cell, string text, string? folder) =>
+    private string AppendReplayCommand(MatrixCell cell, string text, string? folder) =>
         folder is null || _matrix.Shard is not null
             ? text
-            : $"{text}\n  {MatrixFolder.Repeat(folder, report.IdOf(cell))}";
+            : $"{text}\n  {MatrixFolder.ReplayCommandOf(folder, report.IdOf(cell))}";
 
     private void WriteTable()
     {
         _output.WriteLine();
         // Each column is one character wide, so its number is written vertically, one digit per header line.
-        for (var place = 0; place < _digits && _matrix.Depth > 1; place++)
+        for (var place = 0; place < _numberWidth && _matrix.Depth > 1; place++)
         {
-            var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_digits)[place]);
-            var isLastLine = place == _digits - 1;
+            var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_numberWidth)[place]);
+            var isLastLine = place == _numberWidth - 1;
             _output.WriteLine(isLastLine
-                ? Line("", "first fault", "alone", string.Concat(digits))
-                : Line("", "", "", string.Concat(digits)));
+                ? FormatRow("", "first fault", "alone", string.Concat(digits))
+                : FormatRow("", "", "", string.Concat(digits)));
         }
 
         foreach (var fault in _matrix.Faults)
         {
-            var signs = string.Concat(report.Columns.Skip(1).Select(second => SignOf(report.CellOf(fault, second))));
+            var signs =
+                string.Concat(report.Columns.Skip(1).Select(second => ColoredSignOf(report.CellOf(fault, second))));
             var number = $"{report.NumberOf(fault.Name)}";
             _output.WriteLine(report.WhyNoRow(fault) is { } why
-                ? Line(number, fault.Title, alone: "", terminal.Dim($"({why})"))
-                : Line(number, fault.Title, Alone(report.CellOf(fault, second: null)), signs));
+                ? FormatRow(number, fault.Title, alone: "", terminal.Dim($"({why})"))
+                : FormatRow(number, fault.Title, FormatSingleFaultResult(report.CellOf(fault, second: null)), signs));
         }
 
         _output.WriteLine();
@@ -71,19 +75,19 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             _output.WriteLine(string.Join("   ", line.Select(each => $"{each.Signs} {each.Meaning}")));
     }
 
-    private string Line(string number, string title, string alone, string signs) =>
-        $"{number.PadLeft(_digits)} {title.PadRight(_width)} {alone,8}  {signs}".TrimEnd();
+    private string FormatRow(string number, string title, string alone, string signs) =>
+        $"{number.PadLeft(_numberWidth)} {title.PadRight(_titleWidth)} {alone,8}  {signs}".TrimEnd();
 
-    private static string Alone(MatrixCell? cell) => MatrixReport.SignOf(cell) switch
+    private static string FormatSingleFaultResult(MatrixCell? cell) => MatrixReport.SignOf(cell) switch
     {
-        (_, "time" or "long") when cell is not null => MatrixReport.Time(cell.WorstDowntimeSeconds),
+        (_, "time" or "long") when cell is not null => MatrixReport.FormatSeconds(cell.WorstDowntimeSeconds),
         var (sign, _) => $"{sign}",
     };
 
-    private string SignOf(MatrixCell? cell)
+    private string ColoredSignOf(MatrixCell? cell)
     {
         var sign = MatrixReport.SignOf(cell).Sign;
-        return cell is { FailedRuns: > 0 } ? terminal.Bad($"{sign}") : $"{sign}";
+        return cell is { FailedRuns: > 0 } ? terminal.ColorFailure($"{sign}") : $"{sign}";
     }
 
     private void WriteList(string title, IEnumerable<string> items)

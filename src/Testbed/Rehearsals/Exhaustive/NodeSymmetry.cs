@@ -12,7 +12,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class NodeSymmetry(SearchSpace space)
 {
-    private readonly string _cluster = space.Frame.Cluster;
+    private readonly string _clusterYaml = space.Frame.Cluster;
 
     /// <summary>
     /// Encodes what a node does in the settled cluster. Adjacent nodes are symmetric only if this is equal too.
@@ -31,28 +31,28 @@ internal sealed class NodeSymmetry(SearchSpace space)
 
     /// <summary>Returns an earlier fault whose row mirrors that of <c>fault</c>; null if there is none.</summary>
     /// <param name="roles">The role of each node, for every seed.</param>
-    public SearchedFault? FindTwin(SearchedFault fault, ILookup<NodeId, string> roles)
+    public SearchedFault? FindSymmetricFault(SearchedFault fault, ILookup<NodeId, string> roles)
     {
-        if (space.IsFull || fault.Removes is not var (kind, node)) return null;
-        var before = space.Faults.LastOrDefault(
-            each => each.Removes is { } other && other.Kind == kind && other.Node.Index < node.Index);
-        if (before is not { Removes.Node: var neighbour }) return null;
-        if (!roles[neighbour].SequenceEqual(roles[node]) || !AreAlike(neighbour, node)) return null;
-        return FindTwin(before, roles) ?? before;
+        if (space.IsFull || fault.RemovedNode is not var (kind, node)) return null;
+        var neighbourFault = space.Faults.LastOrDefault(
+            each => each.RemovedNode is { } other && other.Kind == kind && other.Node.Index < node.Index);
+        if (neighbourFault is not { RemovedNode.Node: var neighbour }) return null;
+        if (!roles[neighbour].SequenceEqual(roles[node]) || !AreInterchangeable(neighbour, node)) return null;
+        return FindSymmetricFault(neighbourFault, roles) ?? neighbourFault;
     }
 
     /// <summary>
     /// Returns whether the cluster file stays the same when the two node names are swapped, including within the ids of
     /// their fence devices.
     /// </summary>
-    private bool AreAlike(NodeId one, NodeId other)
+    private bool AreInterchangeable(NodeId one, NodeId other)
     {
         var left = space.Cluster.Cluster.NameOf(one);
         var right = space.Cluster.Cluster.NameOf(other);
         // Matches either name, unless a letter or digit adjoins it.
-        var names = $"(?<![A-Za-z0-9])({Regex.Escape(left)}|{Regex.Escape(right)})(?![A-Za-z0-9])";
-        var swapped = Regex.Replace(_cluster, names, found => found.Value == left ? right : left);
-        return Sorted(Parse(swapped)) == Sorted(Parse(_cluster));
+        var namePattern = $"(?<![A-Za-z0-9])({Regex.Escape(left)}|{Regex.Escape(right)})(?![A-Za-z0-9])";
+        var swapped = Regex.Replace(_clusterYaml, namePattern, found => found.Value == left ? right : left);
+        return Canonicalize(Parse(swapped)) == Canonicalize(Parse(_clusterYaml));
     }
 
     private static YamlNode? Parse(string text)
@@ -65,16 +65,16 @@ internal sealed class NodeSymmetry(SearchSpace space)
     /// Returns a canonical, sorted form of the YAML. Addresses are left out, because they mean nothing in the
     /// simulator.
     /// </summary>
-    private static string Sorted(YamlNode? node) => node switch
+    private static string Canonicalize(YamlNode? node) => node switch
     {
-        YamlMapping mapping => Join(
+        YamlMapping mapping => JoinSorted(
             from each in mapping.Entries
             where each.Key.Value != "address"
-            select $"{each.Key.Value}:{Sorted(each.Value)}"),
-        YamlSequence sequence => Join(sequence.Items.Select(Sorted)),
+            select $"{each.Key.Value}:{Canonicalize(each.Value)}"),
+        YamlSequence sequence => JoinSorted(sequence.Items.Select(Canonicalize)),
         _ => (node as YamlScalar)?.Value ?? "",
     };
 
-    private static string Join(IEnumerable<string> parts) =>
+    private static string JoinSorted(IEnumerable<string> parts) =>
         $"({string.Join(',', parts.Order(StringComparer.Ordinal))})";
 }

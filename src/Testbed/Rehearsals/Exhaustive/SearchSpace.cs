@@ -17,32 +17,35 @@ namespace Ocf.Cli;
 internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, TimeSpan Unfenced, TimeSpan Busy)
 {
     /// <summary>Longer monitor intervals and failure timeouts are not waited for.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxAwaitedInterval = TimeSpan.FromHours(1);
 
     /// <param name="isFull">
     /// Wait as long as a single-fault rehearsal does, which shows whether the shorter waits are sufficient.
     /// </param>
-    public static CalmWaits Of(RehearsedCluster rehearsed, bool isFull)
+    public static CalmWaits ForCluster(RehearsedCluster rehearsed, bool isFull)
     {
         var cluster = rehearsed.Cluster;
-        var noticed = LongestOf(
-            from service in rehearsed.Running
+        var detectionTime = LongestOf(
+            from service in rehearsed.RunningServices
             from each in service.Members
-            select service.MonitorOf(each) * each.Watch.Failures + each.FailureTimeout);
-        var unfenced = rehearsed.Timeout - RehearsedCluster.LeastTimeout + noticed;
-        var down = rehearsed.Hold + new QuorumSurvey(cluster).LongestReservation
-            + LongestOf([noticed, cluster.Properties.DcDeadtime, cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero]);
-        var busy = rehearsed.Timeout + noticed + rehearsed.AtRest
+            select service.MonitorIntervalOf(each) * each.Watch.Failures + each.FailureTimeout);
+        var unfenced = rehearsed.Timeout - RehearsedCluster.BaseTimeout + detectionTime;
+        var down = rehearsed.HoldTime + new QuorumSurvey(cluster).LongestReservation
+            + LongestOf(
+                [detectionTime, cluster.Properties.DcDeadtime, cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero]);
+        var busy = rehearsed.Timeout + detectionTime + rehearsed.SettleTime
             + LongestOf(cluster.Resources.Select(each => each.StartTimeout + each.StopTimeout));
         var start = TimeSpan.FromSeconds(15);
         return isFull
-            ? new(start, rehearsed.Hold, rehearsed.Timeout + noticed, rehearsed.Timeout + noticed, busy)
-            : new(start, rehearsed.Reaction, down, LongestOf([down, unfenced]), busy);
+            ? new(start, rehearsed.HoldTime, rehearsed.Timeout + detectionTime, rehearsed.Timeout + detectionTime, busy)
+            : new(start, rehearsed.ReactionTime, down, LongestOf([down, unfenced]), busy);
     }
 
-    /// <summary>Returns the longest of the spans, ignoring those that exceed <see cref="Longest"/>.</summary>
+    /// <summary>
+    /// Returns the longest of the spans, ignoring those that exceed <see cref="MaxAwaitedInterval"/>.
+    /// </summary>
     private static TimeSpan LongestOf(IEnumerable<TimeSpan> spans) =>
-        spans.Where(each => each <= Longest).DefaultIfEmpty().Max();
+        spans.Where(each => each <= MaxAwaitedInterval).DefaultIfEmpty().Max();
 }
 
 /// <summary>
@@ -60,22 +63,23 @@ internal sealed class SearchSpace
         Depth = depth;
         IsFull = isFull;
         Faults = new FaultCatalog(cluster).All();
-        Waits = CalmWaits.Of(cluster, isFull);
+        Waits = CalmWaits.ForCluster(cluster, isFull);
         // A run may take the longest wait after each fault, and six more such waits as a margin.
         var runLimit = TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes));
         Frame = new ScenarioFrame(
-            TimeText.Write(runLimit), cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
+            TimeText.Write(runLimit), cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Original));
 
         // Parse the steps of all faults once, by appending them to one scenario with placeholder times. Then index them
         // by their text, and remove them from the scenario again.
-        var lasting = Faults.SelectMany(each => each.Lasting);
-        var passing = Faults.SelectMany(each => each.Passing);
+        var lasting = Faults.SelectMany(each => each.LastingSteps);
+        var passing = Faults.SelectMany(each => each.TransientSteps);
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
             .Select(each => $"at: 1s, {each}").ToList();
-        var all = RehearsedCluster.ReadWhole(Frame.Write("exhaustive", comment: "", seed: 1, steps));
-        _steps = lasting.Concat(passing).Zip(all.Steps.TakeLast(steps.Count))
+        var parsed = RehearsedCluster.ParseScenario(Frame.Write("exhaustive", comment: "", seed: 1, steps));
+        _steps = lasting.Concat(passing).Zip(parsed.Steps.TakeLast(steps.Count))
             .DistinctBy(each => each.First).ToDictionary();
-        Scenario = all with { Steps = [.. all.Steps.SkipLast(steps.Count)], Expect = all.Expect with { Claims = [] } };
+        Scenario = parsed with { Steps = [.. parsed.Steps.SkipLast(steps.Count)],
+            Expect = parsed.Expect with { Claims = [] } };
     }
 
     public RehearsedCluster Cluster { get; }

@@ -8,26 +8,26 @@ namespace Ocf.Cli;
 internal sealed record SearchedFault(string Name, string Title)
 {
     /// <summary>Steps of a scenario, without a trigger, that are undone by the repair.</summary>
-    public IReadOnlyList<string> Lasting { get; init; } = [];
+    public IReadOnlyList<string> LastingSteps { get; init; } = [];
 
     /// <summary>Steps that immediately follow the lasting ones, and end by themselves.</summary>
-    public IReadOnlyList<string> Passing { get; init; } = [];
+    public IReadOnlyList<string> TransientSteps { get; init; } = [];
 
     /// <summary>
     /// Returns false while the fault would have no effect, such as the death of a resource that is not running.
     /// </summary>
-    public Func<IFacts, bool> Applies { get; init; } = _ => true;
+    public Func<IFacts, bool> IsApplicable { get; init; } = _ => true;
 
     /// <summary>Machines that are broken, so that a fence device which reboots them must not revive them.</summary>
-    public NodeSet KeepsOff { get; init; }
+    public NodeSet NodesKeptOff { get; init; }
 
     /// <summary>
     /// The single node that the fault keeps out of the cluster until the repair. See <see cref="NodeSymmetry"/>.
     /// </summary>
-    public (string Kind, NodeId Node)? Removes { get; init; }
+    public (string Kind, NodeId Node)? RemovedNode { get; init; }
 
     /// <summary>The service that the operator stops on purpose, which does not count as downtime.</summary>
-    public RehearsedService? Disables { get; init; }
+    public RehearsedService? DisabledService { get; init; }
 
     /// <summary>How long the fault may take to have an effect.</summary>
     public TimeSpan Latency { get; init; }

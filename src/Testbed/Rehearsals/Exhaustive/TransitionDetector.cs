@@ -10,21 +10,21 @@ namespace Ocf.Cli;
 /// transition counts only once. Otherwise a cluster that retries a broken device, or keeps losing views on a lossy
 /// link, would offer endlessly many.
 /// </summary>
-/// <param name="tellsNodesApart">
+/// <param name="distinguishesNodes">
 /// If false, only the first node's vote or view counts. At that moment some nodes have made the step and others have
 /// not.
 /// </param>
-internal sealed class TransitionDetector(bool tellsNodesApart)
+internal sealed class TransitionDetector(bool distinguishesNodes)
 {
     private static readonly Transition[] Watched =
         [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];
 
     private readonly HashSet<(string Kind, NodeId? Node, long Subject)> _seen = [];
-    private NodeSet _up;
-    private int _fencings;
+    private NodeSet _upNodes;
+    private int _nextFencingEntry;
 
     /// <summary>Forgets the transitions seen so far, because a new fault starts a new recovery.</summary>
-    public void Forget() => _seen.Clear();
+    public void Reset() => _seen.Clear();
 
     /// <summary>
     /// Describes the transition that has just happened for the first time, as in "when n2 installs a view"; null if
@@ -48,7 +48,7 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
             foreach (var node in world.Transitions.NodesAt(transition))
             {
                 var members = facts.ViewOf(node)?.Nodes ?? NodeSet.Empty;
-                if (IsNew(transition.Name, tellsNodesApart ? node : null, (long)members.Bits))
+                if (TryMarkSeen(transition.Name, distinguishesNodes ? node : null, (long)members.Bits))
                     found ??= $"{cluster.NameOf(node)} {Describe(transition, cluster.NamesOf(members))}";
             }
 
@@ -60,11 +60,11 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
         var cluster = world.Configuration;
         var entries = world.Truth.Fencing.Entries;
         string? found = null;
-        for (; _fencings < entries.Count; _fencings++)
+        for (; _nextFencingEntry < entries.Count; _nextFencingEntry++)
         {
-            var entry = entries[_fencings];
+            var entry = entries[_nextFencingEntry];
             if (Describe(entry, cluster.NameOf(entry.Target)) is not { } text) continue;
-            if (IsNew(text, entry.By, subject: 0)) found ??= $"{cluster.NameOf(entry.By)} {text}";
+            if (TryMarkSeen(text, entry.By, subject: 0)) found ??= $"{cluster.NameOf(entry.By)} {text}";
         }
 
         return found;
@@ -75,7 +75,7 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
         var cluster = world.Configuration;
         string? found = null;
         foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegun)
-            if (IsNew(Verb(action), node, resource))
+            if (TryMarkSeen(Verb(action), node, resource))
                 found ??= $"{cluster.NameOf(node)} begins to {Verb(action)} {cluster.Resources[resource].Id}";
         return found;
     }
@@ -83,16 +83,16 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
     private string? FindDaemonStart(World world, IFacts facts)
     {
         var cluster = world.Configuration;
-        var started = cluster.AllNodes.Where(facts.IsUp) - _up;
-        _up = cluster.AllNodes.Where(facts.IsUp);
+        var started = cluster.AllNodes.Where(facts.IsUp) - _upNodes;
+        _upNodes = cluster.AllNodes.Where(facts.IsUp);
         string? found = null;
         foreach (var node in started)
-            if (IsNew("boot", node, subject: 0))
+            if (TryMarkSeen("boot", node, subject: 0))
                 found ??= $"the cluster process of {cluster.NameOf(node)} starts";
         return found;
     }
 
-    private bool IsNew(string kind, NodeId? node, long subject) => _seen.Add((kind, node, subject));
+    private bool TryMarkSeen(string kind, NodeId? node, long subject) => _seen.Add((kind, node, subject));
 
     private static string Describe(Transition transition, string members)
     {

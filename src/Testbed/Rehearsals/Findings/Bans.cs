@@ -15,39 +15,42 @@ internal sealed class Bans(ClusterConfiguration cluster)
     /// <summary>
     /// Returns the nodes on which the service may run, together with everything that it must be colocated with.
     /// </summary>
-    public NodeSet Allowed(RehearsedService service)
+    public NodeSet AllowedNodes(RehearsedService service)
     {
-        List<RehearsedService> together = [service];
-        var ties = cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
+        List<RehearsedService> colocated = [service];
+        var mandatoryColocations =
+            cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
         // The list grows during the loop, until it holds the transitive closure of the mandatory colocations.
-        for (var i = 0; i < together.Count; i++)
-            foreach (var tie in ties.Where(each => together[i].Has(each.Dependent)))
-                together.AddRange([.. service.Needs.Where(each => IsFollowed(each, tie)).Except(together)]);
-        return together.Aggregate(
-            cluster.AllNodes, (nodes, each) => nodes - Avoided(each, Score.MinusInfinity) - NotAdmitted(each));
+        for (var i = 0; i < colocated.Count; i++)
+            foreach (var colocation in mandatoryColocations.Where(each => colocated[i].Has(each.Dependent)))
+                colocated.AddRange(
+                    [.. service.Dependencies.Where(each => IsPrimaryOf(each, colocation)).Except(colocated)]);
+        return colocated.Aggregate(
+            cluster.AllNodes,
+            (nodes, each) => nodes - AvoidedNodes(each, Score.MinusInfinity) - NotAdmittedNodes(each));
 
         // A ban on the promoted role does not restrict a resource that may run with any instance.
-        static bool IsFollowed(RehearsedService other, ColocationConstraint tie) =>
-            other.Has(tie.Primary) && (!other.NeedsPrimary || tie.PrimaryRole == Role.Promoted);
+        static bool IsPrimaryOf(RehearsedService other, ColocationConstraint colocation) =>
+            other.Has(colocation.Primary) && (!other.NeedsPrimary || colocation.PrimaryRole == Role.Promoted);
     }
 
     /// <summary>
     /// Returns the nodes to which an <c>avoid</c> or a location constraint gives at most the given score, for every
     /// replica of the service.
     /// </summary>
-    public NodeSet Avoided(RehearsedService service, int score = -1)
+    public NodeSet AvoidedNodes(RehearsedService service, int maxScore = -1)
     {
         return cluster.AllNodes.Where(node => service.Groups.All(group => IsAvoided(group, node)));
 
         bool IsAvoided(ResourceGroup group, NodeId node) =>
-            group.Scores[node.Index] <= score
-            || LocationsOf(group).Any(each => ScoreOf(each) <= score && NodesOf(each).Contains(node));
+            group.Scores[node.Index] <= maxScore
+            || LocationsOf(group).Any(each => ScoreOf(each) <= maxScore && NodesOf(each).Contains(node));
     }
 
     /// <summary>
     /// Returns the nodes that are excluded because the cluster is opt-in (not symmetric) and no location admits them.
     /// </summary>
-    public NodeSet NotAdmitted(RehearsedService service) => cluster.AllNodes.Where(node =>
+    public NodeSet NotAdmittedNodes(RehearsedService service) => cluster.AllNodes.Where(node =>
         !cluster.Properties.SymmetricCluster && service.Groups.All(group => !MayAdmit(group, node)));
 
     /// <summary>Returns the configuration without the constraints that keep the service off the given nodes.</summary>
@@ -55,18 +58,19 @@ internal sealed class Bans(ClusterConfiguration cluster)
     {
         var lifted = service.Groups.SelectMany(LocationsOf)
             .Where(each => ScoreOf(each) < 0 && NodesOf(each).Overlaps(nodes));
-        return Raise(service, nodes, least: 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
+        return RaiseScores(service, nodes, minScore: 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
     }
 
     /// <summary>
-    /// Returns the configuration in which the service's score on the given nodes is at least <paramref name="least"/>.
+    /// Returns the configuration in which the service's score on the given nodes is at least
+    /// <paramref name="minScore"/>.
     /// </summary>
-    public ClusterConfiguration Raise(RehearsedService service, NodeSet nodes, int least)
+    public ClusterConfiguration RaiseScores(RehearsedService service, NodeSet nodes, int minScore)
     {
         var indices = nodes.Select(node => (int)node.Index);
         return SimulatedCluster.Map(cluster, group => ClientService.IdOf(group) != service.Id ? group : group with
         {
-            Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(least, score) : score)],
+            Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(minScore, score) : score)],
         });
     }
 

@@ -15,12 +15,12 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class PacemakerOrigin
 {
-    public const string WhyPart = "the text lists no nodes, so it may show only a part of the cluster";
+    public const string PartialInputReason = "the text lists no nodes, so it may show only a part of the cluster";
 
-    public const string WhyLeftOut = "the import has left out a command that may change the configuration";
+    public const string OmittedCommandReason = "the import has left out a command that may change the configuration";
 
     private readonly CibFile _cib;
-    private readonly ILookup<int, XElement> _byLine;
+    private readonly ILookup<int, XElement> _elementsByLine;
 
     public PacemakerOrigin(CibFile cib, (string Path, string Text)? corosync, ImportedCluster imported)
     {
@@ -30,8 +30,9 @@ internal sealed class PacemakerOrigin
         Files = new ClusterFiles(
             XElement.Parse(cib.Xml, LoadOptions.SetLineInfo),
             corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());
-        _byLine = Files.Whole.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
-        UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Whole.Descendants().Any(SuggestsCrm));
+        _elementsByLine =
+            Files.Configuration.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
+        UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Configuration.Descendants().Any(SuggestsCrm));
     }
 
     public ClusterFiles Files { get; }
@@ -45,23 +46,25 @@ internal sealed class PacemakerOrigin
     /// <summary>Whether the input is XML, the only form that is certain to have the ids of the operations.</summary>
     public bool IsXml => _cib.Dialect == CibDialect.Xml;
 
-    /// <inheritdoc cref="CibText.IsPart"/>
-    public bool IsPart => _cib.IsPart;
+    /// <inheritdoc cref="CibText.IsPartial"/>
+    public bool IsPartial => _cib.IsPart;
 
-    /// <inheritdoc cref="CibText.HasLeftOut"/>
-    public bool HasLeftOut => _cib.HasLeftOut;
+    /// <inheritdoc cref="CibText.HasSkippedCommands"/>
+    public bool HasOmittedCommands => _cib.HasLeftOut;
 
     /// <summary>Whether the administrator uses crmsh rather than pcs.</summary>
     public bool UsesCrm { get; }
 
     /// <summary>How long Pacemaker waits for SBD without a disk; null if the CIB gives no such time.</summary>
     public TimeSpan? WatchdogWait =>
-        Files.IsOn("have-watchdog", otherwise: true) ? CibValue.Timeout(Option("stonith-watchdog-timeout")) : null;
+        Files.IsOptionTrue("have-watchdog", defaultValue: true)
+            ? CibValue.ParseTimeout(Option("stonith-watchdog-timeout"))
+            : null;
 
     /// <summary>Whether the import has made the element up.</summary>
     public bool IsGuess(XElement element) => _cib.IsGuess(((IXmlLineInfo)element).LineNumber);
 
-    public string Option(string name) => Files.Option(name) is { } pair ? Text(pair, "value") : "";
+    public string Option(string name) => Files.FindOption(name) is { } pair ? GetAttribute(pair, "value") : "";
 
     /// <summary>Returns the name that a node has in the Pacemaker cluster.</summary>
     public string NameOf(NodeId node) => Imported.Names.Where(each => each.Value == Cluster.NameOf(node))
@@ -74,7 +77,7 @@ internal sealed class PacemakerOrigin
     public XElement? PrimitiveOf(string id)
     {
         if (Files.Find(id) is { Name.LocalName: "primitive" } same) return same;
-        return Files.Primitives.FirstOrDefault(each => PlainName.Of(IdOf(each)) == id)
+        return Files.Primitives.FirstOrDefault(each => NameSanitizer.Sanitize(IdOf(each)) == id)
             ?? Files.Primitives.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == id);
     }
 
@@ -92,8 +95,8 @@ internal sealed class PacemakerOrigin
     {
         var ids = PartsOf(service).Select(IdOf).ToList();
         return from location in Input.Locations
-               where location.Resources.SelectMany(Files.ResourcesOf).Any(ids.Contains)
-               let nodes = Cluster.AllNodes.Where(node => Bans(location, node))
+               where location.Resources.SelectMany(Files.ExpandToResourceIds).Any(ids.Contains)
+               let nodes = Cluster.AllNodes.Where(node => IsBanOn(location, node))
                where !nodes.IsEmpty
                select (location, nodes);
     }
@@ -115,37 +118,39 @@ internal sealed class PacemakerOrigin
     /// <summary>
     /// Returns the import's first remark with the given impact on a line that has a matching element.
     /// </summary>
-    public ImportRemark? Change(ImportImpact impact, Func<XElement, bool> concerns)
+    public ImportRemark? FindRemark(ImportImpact impact, Func<XElement, bool> matches)
     {
         return Imported.Remarks.FirstOrDefault(each =>
             each.Impact == impact && !each.IsInherited && each.File == _cib.Path
-            && _byLine[each.Line].Any(concerns) && !_byLine[each.Line].Any(IsHiddenPassword));
+            && _elementsByLine[each.Line].Any(matches) && !_elementsByLine[each.Line].Any(IsHiddenPassword));
 
         // A hidden password gets a remark, and changes nothing in a simulation.
-        static bool IsHiddenPassword(XElement pair) => Text(pair, "value") is "******" or "lrm://";
+        static bool IsHiddenPassword(XElement pair) => GetAttribute(pair, "value") is "******" or "lrm://";
     }
 
     /// <summary>
     /// Returns the import's first remark that affects the placement of these services, or of a constraint that names
     /// one.
     /// </summary>
-    public ImportRemark? ChangeOf(IEnumerable<RehearsedService> services)
+    public ImportRemark? FindPlacementRemark(IEnumerable<RehearsedService> services)
     {
         var ids = services.SelectMany(each => PartsOf(each.Id)).Select(IdOf).ToHashSet();
-        return Change(ImportImpact.Placement, element => element.AncestorsAndSelf().Any(AffectsServices));
+        return FindRemark(ImportImpact.Placement, element => element.AncestorsAndSelf().Any(AffectsServices));
 
         bool AffectsServices(XElement part)
         {
             var isClusterWide = part.Name.LocalName is "crm_config" or "rsc_defaults" or "op_defaults";
             if (isClusterWide || ids.Contains(IdOf(part))) return true;
             return part.Parent?.Name == "constraints"
-                && References(part).SelectMany(name => Files.ResourcesOf(name.Value)).Any(ids.Contains);
+                && GetResourceReferences(part).SelectMany(name => Files.ExpandToResourceIds(name.Value))
+                    .Any(ids.Contains);
         }
     }
 
     /// <summary>Returns the recurring monitor operations of a primitive, for all roles.</summary>
-    public IEnumerable<XElement> MonitorsOf(XElement primitive) => Files.Operations(primitive)
-        .Where(each => Text(each, "name") == "monitor" && Written.Milliseconds(Text(each, "interval")) > 0);
+    public IEnumerable<XElement> MonitorsOf(XElement primitive) => Files.GetOperations(primitive)
+        .Where(each =>
+            GetAttribute(each, "name") == "monitor" && Written.Milliseconds(GetAttribute(each, "interval")) > 0);
 
     /// <summary>
     /// Returns the monitors of the role in which the primitive serves clients. A monitor without a role does not watch
@@ -153,13 +158,13 @@ internal sealed class PacemakerOrigin
     /// </summary>
     public IEnumerable<XElement> ServingMonitorsOf(XElement primitive) => MonitorsOf(primitive).Where(each =>
     {
-        var role = CibValue.RoleOf(Text(each, "role"));
+        var role = CibValue.ParseRole(GetAttribute(each, "role"));
         var watchesPromoted = role == Role.Promoted;
         return role != Role.Stopped && watchesPromoted == IsPromotable(primitive);
     });
 
     public bool IsPromotable(XElement primitive) => CloneOf(primitive) is { } clone
-        && (clone.Name == "master" || Written.IsTrue(Files.Meta(clone, "promotable") ?? ""));
+        && (clone.Name == "master" || Written.IsTrue(Files.FindMetaValue(clone, "promotable") ?? ""));
 
     /// <summary>
     /// Returns whether an element suggests that the administrator uses crmsh. XML does not say which tool wrote it, but
@@ -167,12 +172,12 @@ internal sealed class PacemakerOrigin
     /// </summary>
     private static bool SuggestsCrm(XElement element) =>
         IdOf(element) is "rsc-options" or "op-options"
-        || Text(element, "provider") == "suse"
-        || Text(element, "type").StartsWith("external/", StringComparison.Ordinal);
+        || GetAttribute(element, "provider") == "suse"
+        || GetAttribute(element, "type").StartsWith("external/", StringComparison.Ordinal);
 
     private bool IsResource(XElement element) => Files.Find(IdOf(element)) == element;
 
-    private bool Bans(LocationConstraint location, NodeId node)
+    private bool IsBanOn(LocationConstraint location, NodeId node)
     {
         if (location.Rules.Count == 0)
             return location.Score < 0 && string.Equals(location.Node, NameOf(node), StringComparison.OrdinalIgnoreCase);

@@ -9,12 +9,12 @@ namespace Ocf.Cli;
 internal sealed class PacemakerScript(PacemakerOrigin origin)
 {
     private readonly List<string> _lines = [];
-    private bool _isRefused;
+    private bool _hasUnsafeWord;
 
     /// <summary>
     /// The commands. Empty if a word from the input files would break a line or be mistaken for an option.
     /// </summary>
-    public IReadOnlyList<string> Lines => _isRefused ? [] : [.. _lines.Distinct()];
+    public IReadOnlyList<string> Lines => _hasUnsafeWord ? [] : [.. _lines.Distinct()];
 
     public static string Seconds(TimeSpan time) => $"{(long)Math.Ceiling(time.TotalSeconds)}s";
 
@@ -34,86 +34,91 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     /// Sets a cluster property under the name that the CIB already uses for it, because a newer name overrides an older
     /// one.
     /// </summary>
-    public void Property(string name, string value)
+    public void SetProperty(string name, string value)
     {
-        if (origin.Files.Option(name) is { } pair) name = Text(pair, "name");
+        if (origin.Files.FindOption(name) is { } pair) name = GetAttribute(pair, "name");
         Add($"pcs property set {name}={value}", $"crm configure property {name}={value}");
     }
 
-    public void Meta(XElement resource, string name, string value) => Add(
+    public void SetMeta(XElement resource, string name, string value) => Add(
         $"pcs resource meta {IdOf(resource)} {name}={value}", $"crm resource meta {IdOf(resource)} set {name} {value}");
 
     /// <param name="value">Null removes the parameter.</param>
-    public void Parameter(XElement device, string name, string? value)
+    public void SetParameter(XElement device, string name, string? value)
     {
         var id = IdOf(device);
         if (value is null) Add($"pcs stonith update {id} {name}=", $"crm resource param {id} delete {name}");
         else Add($"pcs stonith update {id} {name}={value}", $"crm resource param {id} set {name} {value}");
     }
 
-    public void Clear(string resource) => Add($"pcs resource clear {resource}", $"crm resource clear {resource}");
+    public void ClearBans(string resource) => Add($"pcs resource clear {resource}", $"crm resource clear {resource}");
 
     /// <summary>
     /// Makes a monitor check the serving role at the given interval, adjusted so that no two monitors of the resource
     /// share one.
     /// </summary>
-    public void Monitor(XElement primitive, TimeSpan interval)
+    public void SetMonitor(XElement primitive, TimeSpan interval)
     {
-        var own = origin.ServingMonitorsOf(primitive).MinBy(IntervalOf);
-        while (origin.MonitorsOf(primitive).Any(each => each != own && IntervalOf(each) == interval))
+        var servingMonitor = origin.ServingMonitorsOf(primitive).MinBy(IntervalOf);
+        while (origin.MonitorsOf(primitive).Any(each => each != servingMonitor && IntervalOf(each) == interval))
             interval += TimeSpan.FromSeconds(1);
-        if (own is not null)
+        if (servingMonitor is not null)
         {
-            var isOff = CibValue.Flag(Text(own, "enabled")) == false;
-            Operation(primitive, own, isOff ? "enabled" : "interval", isOff ? "true" : Seconds(interval));
+            var isDisabled = CibValue.ParseBoolean(GetAttribute(servingMonitor, "enabled")) == false;
+            UpdateOperation(primitive, servingMonitor, isDisabled ? "enabled" : "interval",
+                isDisabled ? "true" : Seconds(interval));
             return;
         }
 
         var id = IdOf(primitive);
         var time = Seconds(interval);
         // Pacemaker before 2.1 knows only the old name of the role, and pcs 0.12 only the new one.
-        var usesOldRoleNames = origin.Files.Whole.Descendants().Any(each =>
-            each.Name == "master" || each.Attributes().Any(it => it.Value is "Master" or "Slave"));
+        var usesOldRoleNames = origin.Files.Configuration.Descendants().Any(each =>
+            each.Name == "master" || each.Attributes().Any(item => item.Value is "Master" or "Slave"));
         var role = usesOldRoleNames ? "Master" : "Promoted";
         if (origin.IsPromotable(primitive))
             Add(
                 $"pcs resource op add {id} monitor interval={time} role={role}",
                 $"crm configure monitor {id}:{role} {time}");
-        else if (Text(primitive, "class") == "stonith")
+        else if (GetAttribute(primitive, "class") == "stonith")
             Add($"pcs stonith update {id} op monitor interval={time}", $"crm configure monitor {id} {time}");
         else Add($"pcs resource op add {id} monitor interval={time}", $"crm configure monitor {id} {time}");
 
-        static TimeSpan? IntervalOf(XElement monitor) => CibValue.Time(Text(monitor, "interval"));
+        static TimeSpan? IntervalOf(XElement monitor) => CibValue.ParseDuration(GetAttribute(monitor, "interval"));
     }
 
     /// <summary>Changes one setting of an operation, and keeps its others.</summary>
-    public void Operation(XElement primitive, XElement operation, string name, string value)
+    public void UpdateOperation(XElement primitive, XElement operation, string name, string value)
     {
         var id = IdOf(primitive);
-        var action = Text(operation, "name");
-        var same = primitive.Elements("operations").Elements().Where(each => Text(each, "name") == action).ToList();
+        var action = GetAttribute(operation, "name");
+        var sameAction =
+            primitive.Elements("operations").Elements().Where(each => GetAttribute(each, "name") == action).ToList();
         var attributes = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value));
-        var pairs = operation.Descendants("nvpair").Select(it => (Name: Text(it, "name"), Value: Text(it, "value")));
+        var pairs = operation.Descendants("nvpair")
+            .Select(item => (Name: GetAttribute(item, "name"), Value: GetAttribute(item, "value")));
         // pcs resets every setting that the command does not repeat, and updates only the first operation of a name.
         var settings = attributes.Concat(pairs)
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
-            .Select(each => $"{each.Name}={Shown(each.Name, each.Value)}").Prepend($"{name}={value}");
-        var isOwn = same.Contains(operation);
+            .Select(each => $"{each.Name}={MaskSecret(each.Name, each.Value)}").Prepend($"{name}={value}");
+        var isOnPrimitive = sameAction.Contains(operation);
         if (origin.UsesCrm)
         {
             // The path of 'set' cannot escape a dot, and selects one of several operations only if it has crmsh's own
             // id.
-            var path = same.Count > 1 ? $"{id}.{action}.{Text(operation, "interval")}" : $"{id}.{action}";
-            var isSelectable = same.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
-            if (isOwn && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
+            var path = sameAction.Count > 1 ? $"{id}.{action}.{GetAttribute(operation, "interval")}" : $"{id}.{action}";
+            var isSelectable = sameAction.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
+            if (isOnPrimitive && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
             else Add($"crm configure edit {id}  # and write: op {action} {settings}");
         }
-        else if (isOwn && same.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
+        else if (isOnPrimitive && sameAction.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
         else
         {
-            var old = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"));
-            if (isOwn) Add($"pcs resource op remove {id} {action} {old.Select(each => $"{each.Name}={each.Value}")}");
-            if (same.Exists(each => each != operation && Text(each, "role") == Text(operation, "role")))
+            var oldAttributes = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"));
+            if (isOnPrimitive) Add(
+                $"pcs resource op remove {id} {action} {oldAttributes.Select(each => $"{each.Name}={each.Value}")}");
+            if (sameAction.Exists(
+                each => each != operation && GetAttribute(each, "role") == GetAttribute(operation, "role")))
                 Add($"pcs resource op add {id} {action} {settings} --force");
             else Add($"pcs resource op add {id} {action} {settings}");
         }
@@ -122,7 +127,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     /// <summary>
     /// Returns the value to print. Passwords are replaced by a placeholder, because reports get passed around.
     /// </summary>
-    private static string Shown(string name, string value) =>
+    private static string MaskSecret(string name, string value) =>
         Secrets.IsSecret(name, value) ? $"YOUR_{name.ToUpperInvariant()}" : value;
 
     private string QuoteWords(object? argument)
@@ -134,7 +139,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     /// <summary>Quotes a word for the shell. An unsafe word also suppresses all <see cref="Lines"/>.</summary>
     private string Quote(string word)
     {
-        _isRefused |= word.StartsWith('-') || word.Any(char.IsControl);
+        _hasUnsafeWord |= word.StartsWith('-') || word.Any(char.IsControl);
         var isPlain = word != "" && word.All(each => char.IsAsciiLetterOrDigit(each) || "_-.,:/=%@+".Contains(each));
         return isPlain ? word : $"'{word.Replace("'", @"'\''")}'";
     }

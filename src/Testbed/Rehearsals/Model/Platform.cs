@@ -23,11 +23,11 @@ internal static class Platform
     public static string PowerAgentOf(ClusterConfiguration cluster)
     {
         if (cluster.Fencing.FirstOrDefault(DeviceKinds.IsVirtual) is { } device) return device.Agent;
-        var ofClouds =
+        var cloudFenceAgents =
             from resource in cluster.Resources
             from cloud in Clouds
             where resource.AgentType.StartsWith(cloud.Prefix, StringComparison.Ordinal)
             select cloud.FenceAgent;
-        return ofClouds.FirstOrDefault(PduAgent);
+        return cloudFenceAgents.FirstOrDefault(PduAgent);
     }
 }

@@ -24,7 +24,7 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
     /// Whether to simulate without a <see cref="PairLead"/>. Pacemaker has none, so the rehearsal of an imported pair
     /// must show the fence race.
     /// </summary>
-    public bool LacksLead { get; init; }
+    public bool DisablesPairLead { get; init; }
 }
 
 /// <summary>The times of one resource agent or fence agent.</summary>
@@ -34,7 +34,7 @@ internal sealed record TimeSource(string Subject, TimeBasis Basis, string Times)
 internal sealed class RehearsalModels
 {
     /// <summary>Orders of magnitude in seconds, for agents that take far longer than a script.</summary>
-    private static readonly (string[] Types, int Start, int Stop, int Promote)[] Guesses =
+    private static readonly (string[] Types, int Start, int Stop, int Promote)[] SlowAgents =
     [
         (["SAPHana", "SAPHanaController"], 300, 120, 120),
         (["SAPDatabase", "oracle", "db2", "sybaseASE"], 120, 60, 30),
@@ -46,29 +46,31 @@ internal sealed class RehearsalModels
     ];
 
     private readonly KnownTimes _known;
-    private readonly bool _guesses;
+    private readonly bool _useGuesses;
     private readonly RuleAttributes _attributes;
     private readonly AgentModels _agents = new();
     private readonly DeviceModels _devices = new();
     private readonly SortedDictionary<string, TimeSource> _sources = new(StringComparer.Ordinal);
 
-    /// <param name="guesses">False leaves unknown agents quick and without attributes.</param>
-    public RehearsalModels(ClusterConfiguration cluster, KnownTimes known, bool guesses = true)
+    /// <param name="useGuesses">False leaves unknown agents quick and without attributes.</param>
+    public RehearsalModels(ClusterConfiguration cluster, KnownTimes known, bool useGuesses = true)
     {
         _known = known;
-        _guesses = guesses;
+        _useGuesses = useGuesses;
         _attributes = new RuleAttributes(cluster);
-        var timed = SimulatedCluster.Map(cluster, group => group with { Members = [.. group.Members.Select(Time)] });
+        var timed =
+            SimulatedCluster.Map(cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
-                Time(device);
+                AssignModel(device);
             else if (device.IsPoisonPill && known.IsPillEstimated)
-                _sources[device.Agent] = new(device.Agent, TimeBasis.Guessed, $"wait {Words.Exact(device.Timeout)}");
-        if (known.LacksLead && PairLead.Of(cluster) > TimeSpan.Zero)
+                _sources[device.Agent] =
+                    new(device.Agent, TimeBasis.Guessed, $"wait {HumanFormat.ExactDuration(device.Timeout)}");
+        if (known.DisablesPairLead && PairLead.Of(cluster) > TimeSpan.Zero)
         {
             // Equal, negligible delays replace the head start of one node.
-            TimeSpan[] equal = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
-            timed = timed with { Fencing = [.. timed.Fencing.Select(device => device with { Delays = equal })] };
+            TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
+            timed = timed with { Fencing = [.. timed.Fencing.Select(device => device with { Delays = equalDelays })] };
         }
 
         Text = SimulatedCluster.Write(timed, _devices) + AgentModelsWriter.Write(_agents);
@@ -85,7 +87,7 @@ internal sealed class RehearsalModels
     /// Chooses a resource's timing model. A resource that needs its own model gets a unique agent name, except for a
     /// database, whose agent name has a meaning.
     /// </summary>
-    private Resource Time(Resource resource)
+    private Resource AssignModel(Resource resource)
     {
         var (model, basis) = SelectAgentModel(resource);
         // The durations that the CIB has recorded replace all but those that the administrator has measured.
@@ -93,39 +95,40 @@ internal sealed class RehearsalModels
             .ToLookup(each => each.Action, each => each.Took);
         model = model with
         {
-            Start = Recorded("start") ?? model.Start,
-            Stop = Recorded("stop") ?? model.Stop,
-            Monitor = Recorded("monitor") ?? model.Monitor,
-            Promote = Recorded("promote") ?? model.Promote,
-            Demote = Recorded("demote") ?? model.Demote,
+            Start = RecordedDuration("start") ?? model.Start,
+            Stop = RecordedDuration("stop") ?? model.Stop,
+            Monitor = RecordedDuration("monitor") ?? model.Monitor,
+            Promote = RecordedDuration("promote") ?? model.Promote,
+            Demote = RecordedDuration("demote") ?? model.Demote,
         };
-        if (_guesses && _attributes.SetBy(resource) is [_, ..] set) model = model with { Attributes = set };
+        if (_useGuesses && _attributes.SetBy(resource) is [_, ..] attributes)
+            model = model with { Attributes = attributes };
         AgentAction[] actions = resource.IsPromotable
             ? [AgentAction.Start, AgentAction.Stop, AgentAction.Promote]
             : [AgentAction.Start, AgentAction.Stop];
-        if (actions.All(action => history.Contains(Word(action)))) basis = TimeBasis.Measured;
+        if (actions.All(action => history.Contains(ActionName(action)))) basis = TimeBasis.Measured;
         var times = actions.Select(action =>
-            $"{Word(action)} {Describe(model.Of(action))}{(history.Contains(Word(action)) ? " as in the CIB" : "")}");
+            $"{ActionName(action)} {Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
-        var isOwn = history.Count > 0 || model.Attributes.Count > 0
+        var needsOwnModel = history.Count > 0 || model.Attributes.Count > 0
             || _sources.GetValueOrDefault(resource.Agent, source) != source;
-        var name = isOwn && !resource.IsDatabase ? $"{resource.Agent}@{resource.Id}" : resource.Agent;
+        var name = needsOwnModel && !resource.IsDatabase ? $"{resource.Agent}@{resource.Id}" : resource.Agent;
         _agents.Set(name, model);
         _sources[name] = source;
         return resource with { Agent = name };
 
-        SpanDistribution? Recorded(string action) =>
+        SpanDistribution? RecordedDuration(string action) =>
             history.Contains(action) ? SpanDistribution.Uniform(history[action].Min(), history[action].Max()) : null;
     }
 
     private (AgentModel Model, TimeBasis Basis) SelectAgentModel(Resource resource)
     {
-        if (Find(_known.Agents.All, resource.Agent) is { } own) return (own, TimeBasis.Measured);
-        if (Find(AgentModels.Measured.All, resource.Agent) is { } lab) return (lab, TimeBasis.Lab);
-        return (Guess(resource), TimeBasis.Guessed);
+        if (FindModel(_known.Agents.All, resource.Agent) is { } measured) return (measured, TimeBasis.Measured);
+        if (FindModel(AgentModels.Measured.All, resource.Agent) is { } lab) return (lab, TimeBasis.Lab);
+        return (GuessAgentModel(resource), TimeBasis.Guessed);
     }
 
-    private void Time(FencingDevice device)
+    private void AssignModel(FencingDevice device)
     {
         var (model, basis) = SelectDeviceModel(device);
         _devices.Set(device.Agent, model);
@@ -134,10 +137,11 @@ internal sealed class RehearsalModels
 
     private (DeviceModel Model, TimeBasis Basis) SelectDeviceModel(FencingDevice device)
     {
-        if (Find(_known.Devices.All, device.Agent) is { } own) return (own, TimeBasis.Measured);
-        if (Find(DeviceModels.Measured.All, device.Agent) is { } lab) return (lab, TimeBasis.Lab);
-        var left = device.Timeout - device.AgentDelay;
-        var duration = UpTo(GuessPowerOffSeconds(device), left > TimeSpan.Zero ? left : device.Timeout);
+        if (FindModel(_known.Devices.All, device.Agent) is { } measured) return (measured, TimeBasis.Measured);
+        if (FindModel(DeviceModels.Measured.All, device.Agent) is { } lab) return (lab, TimeBasis.Lab);
+        var timeAfterDelay = device.Timeout - device.AgentDelay;
+        var duration = GuessDuration(
+            GuessPowerOffSeconds(device), timeAfterDelay > TimeSpan.Zero ? timeAfterDelay : device.Timeout);
         return (new DeviceModel(duration), TimeBasis.Guessed);
     }
 
@@ -146,18 +150,18 @@ internal sealed class RehearsalModels
         const int CloudSeconds = 90;
         const int ManagedSeconds = 10;
         const int DefaultSeconds = 2;
-        if (!_guesses) return DefaultSeconds;
+        if (!_useGuesses) return DefaultSeconds;
         if (device.IsCloud()) return CloudSeconds;
-        return device.IsManager() || device.IsBoard() ? ManagedSeconds : DefaultSeconds;
+        return device.IsHostManager() || device.IsManagementBoard() ? ManagedSeconds : DefaultSeconds;
     }
 
-    private AgentModel Guess(Resource resource) =>
-        _guesses && Array.Find(Guesses, each => each.Types.Contains(resource.AgentType)) is { Start: > 0 } guess
+    private AgentModel GuessAgentModel(Resource resource) =>
+        _useGuesses && Array.Find(SlowAgents, each => each.Types.Contains(resource.AgentType)) is { Start: > 0 } guess
             ? AgentModel.Usual with
             {
-                Start = UpTo(guess.Start, resource.StartTimeout),
-                Stop = UpTo(guess.Stop, resource.StopTimeout),
-                Promote = resource.IsPromotable ? UpTo(guess.Promote, resource.StartTimeout) : null,
+                Start = GuessDuration(guess.Start, resource.StartTimeout),
+                Stop = GuessDuration(guess.Stop, resource.StopTimeout),
+                Promote = resource.IsPromotable ? GuessDuration(guess.Promote, resource.StartTimeout) : null,
                 Demote = resource.IsPromotable ? AgentModel.Usual.Stop : null,
             }
             : AgentModel.Usual;
@@ -165,20 +169,20 @@ internal sealed class RehearsalModels
     /// <summary>
     /// Returns a guessed duration. It stays below the timeout, or the guess alone would make the action fail.
     /// </summary>
-    private static SpanDistribution UpTo(int seconds, TimeSpan timeout)
+    private static SpanDistribution GuessDuration(int seconds, TimeSpan timeout)
     {
-        var most = TimeSpan.FromTicks(Math.Min(seconds * TimeSpan.TicksPerSecond, timeout.Ticks * 4 / 5));
-        return SpanDistribution.Uniform(most / 2, most);
+        var longest = TimeSpan.FromTicks(Math.Min(seconds * TimeSpan.TicksPerSecond, timeout.Ticks * 4 / 5));
+        return SpanDistribution.Uniform(longest / 2, longest);
     }
 
-    private static T? Find<T>(IEnumerable<KeyValuePair<string, T>> models, string agent)
+    private static T? FindModel<T>(IEnumerable<KeyValuePair<string, T>> models, string agent)
         where T : class => models.FirstOrDefault(each => each.Key == agent).Value;
 
-    private static string Word(AgentAction action) => action.ToString().ToLowerInvariant();
+    private static string ActionName(AgentAction action) => action.ToString().ToLowerInvariant();
 
     /// <summary>Formats a duration, or a range such as "5 to 15 s", whose lower end has no unit.</summary>
     private static string Describe(SpanDistribution span) =>
         span.Kind == DistributionKind.Uniform && span.First != span.Second
-            ? $"{Words.Exact(span.First)[..^2]} to {Words.Exact(span.Second)}"
-            : Words.Span(span.First);
+            ? $"{HumanFormat.ExactDuration(span.First)[..^2]} to {HumanFormat.ExactDuration(span.Second)}"
+            : HumanFormat.Duration(span.First);
 }

@@ -11,27 +11,27 @@ namespace Ocf.Cli;
 /// <param name="Name">The machine-readable name, which is also used in file names.</param>
 /// <param name="Title">The description in the table of the report.</param>
 /// <param name="Verb">
-/// The scenario step that causes the fault. <see cref="Home"/> is a placeholder for the service's node, and
-/// <see cref="Part"/> for the affected member resource.
+/// The scenario step that causes the fault. <see cref="NodePlaceholder"/> is a placeholder for the service's node, and
+/// <see cref="ResourcePlaceholder"/> for the affected member resource.
 /// </param>
 internal sealed record RehearsedFault(string Name, string Title, string Verb)
 {
-    public const string Home = "$home";
-    public const string Part = "$part";
+    public const string NodePlaceholder = "$home";
+    public const string ResourcePlaceholder = "$part";
 
     /// <summary>
     /// The maximum number of fence devices that are made to fail. Further devices are assumed to behave alike.
     /// </summary>
-    public const int MostDevices = 8;
+    public const int MaxFailedDevices = 8;
 
     /// <summary>The most services that get runs of their own. With more, independent ones fail together.</summary>
-    public const int MostSingleServices = 12;
+    public const int MaxSeparateServices = 12;
 
     /// <summary>Steps that run before the fault, and have no effect until it happens.</summary>
-    public IReadOnlyList<string> Before { get; private init; } = [];
+    public IReadOnlyList<string> StepsBefore { get; private init; } = [];
 
     /// <summary>Steps that follow the fault.</summary>
-    public IReadOnlyList<string> After { get; private init; } = [];
+    public IReadOnlyList<string> StepsAfter { get; private init; } = [];
 
     /// <summary>How long the fault may take to have an effect.</summary>
     public TimeSpan Latency { get; private init; }
@@ -46,62 +46,66 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
 
     public IEnumerable<Resource> TargetsIn(RehearsedService service) => IsDeath ? service.Victims : service.LastMembers;
 
-    public bool StrikesNode => Verb.Contains(Home, StringComparison.Ordinal);
+    public bool TargetsOneNode => Verb.Contains(NodePlaceholder, StringComparison.Ordinal);
 
-    private Func<RehearsedService, bool> Concerns { get; init; } = _ => true;
+    private Func<RehearsedService, bool> AppliesTo { get; init; } = _ => true;
 
     /// <summary>Whether the fault is rehearsed only because the cluster has a <see cref="FencingGap"/>.</summary>
-    private bool ShowsGap { get; init; }
+    private bool ExposesFencingGap { get; init; }
 
     /// <summary>Returns this fault for a changed cluster, or nothing if it cannot happen there.</summary>
-    public IEnumerable<RehearsedFault> RepeatIn(ClusterConfiguration changed) =>
-        ShowsGap ? [this] : For(changed).Where(each => each.Name == Name);
+    public IEnumerable<RehearsedFault> EquivalentIn(ClusterConfiguration changed) =>
+        ExposesFencingGap ? [this] : For(changed).Where(each => each.Name == Name);
 
     /// <summary>Returns the faults that can happen in a cluster.</summary>
     public static IEnumerable<RehearsedFault> For(ClusterConfiguration cluster)
     {
-        var power = PowerLoss("power", "its node loses power", Home, cluster);
+        var power = PowerLoss("power", "its node loses power", NodePlaceholder, cluster);
         yield return power;
-        var dumps = Break(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s");
-        if (dumps.Length > 0)
+        var kdumpSteps = BreakDevices(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s");
+        if (kdumpSteps.Length > 0)
             yield return power with
             {
-                Name = "panic", Title = "its kernel panics, and kdump reports that", Before = dumps, AwaitsBoot = true,
+                Name = "panic", Title = "its kernel panics, and kdump reports that", StepsBefore = kdumpSteps,
+                AwaitsBoot = true,
             };
-        yield return new("process", "the cluster process of its node dies", $"kill: {Home}");
-        yield return new("hang", "its node hangs for a minute", $"{HangIn(cluster)}: {{node: {Home}, for: 60s}}");
-        yield return new("network", "its node loses the network", $"unplug: {Home}")
+        yield return new("process", "the cluster process of its node dies", $"kill: {NodePlaceholder}");
+        yield return new(
+            "hang", "its node hangs for a minute", $"{HangVerbFor(cluster)}: {{node: {NodePlaceholder}, for: 60s}}");
+        yield return new("network", "its node loses the network", $"unplug: {NodePlaceholder}")
         {
-            Before = Break(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {Home}"),
+            StepsBefore =
+                BreakDevices(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {NodePlaceholder}"),
         };
-        var placed = new RuleAttributes(cluster).PlacedByConnectivity().ToList();
-        if (placed.Count > 0)
-            yield return new("route", "its node loses the route to its clients", $"lose-route: {Home}")
+        var placedByConnectivity = new RuleAttributes(cluster).PlacedByConnectivity().ToList();
+        if (placedByConnectivity.Count > 0)
+            yield return new("route", "its node loses the route to its clients", $"lose-route: {NodePlaceholder}")
             {
-                Concerns = service => service.Needs.Any(
-                    need => placed.Exists(id => need.Id == id || need.Groups[0].Has(id))),
+                AppliesTo = service => service.Dependencies.Any(
+                    need => placedByConnectivity.Exists(id => need.Id == id || need.Groups[0].Has(id))),
                 Latency = cluster.Resources.Max(each => each.Monitor),
             };
-        yield return new("death", "it dies", $"fail-resource: {{id: {Part}, node: {Home}, how: die}}");
+        yield return new(
+            "death", "it dies", $"fail-resource: {{id: {ResourcePlaceholder}, node: {NodePlaceholder}, how: die}}");
         if (cluster.AllNodes.Count > 1)
         {
-            yield return new("stop", "it cannot be stopped", $"standby: {Home}")
+            yield return new("stop", "it cannot be stopped", $"standby: {NodePlaceholder}")
             {
-                Before = [$"fail-resource: {{id: {Part}, node: {Home}, action: stop}}"],
+                StepsBefore = [$"fail-resource: {{id: {ResourcePlaceholder}, node: {NodePlaceholder}, action: stop}}"],
             };
-            yield return new("standby", "its node is put in standby", $"standby: {Home}");
+            yield return new("standby", "its node is put in standby", $"standby: {NodePlaceholder}");
             yield return new("split", "the network between the nodes splits in two", "partition: halves");
         }
 
         yield return new("blackout", "all nodes lose power for 10 s", "power-off: all")
         {
-            After = ["after: 10s, power-on: all"], AwaitsBoot = true,
+            StepsAfter = ["after: 10s, power-on: all"], AwaitsBoot = true,
         };
-        foreach (var fault in OfSharedParts(cluster)) yield return fault;
+        foreach (var fault in SharedComponentFaults(cluster)) yield return fault;
     }
 
     /// <summary>The verb for a node that hangs. A suspended machine would stop its watchdog too.</summary>
-    public static string HangIn(ClusterConfiguration cluster) =>
+    public static string HangVerbFor(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog) ? "pause" : "suspend";
 
     /// <summary>
@@ -110,7 +114,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// </summary>
     public static string InitialSteps(ClusterConfiguration cluster)
     {
-        var boardSteps = Break(cluster.Fencing.Where(DeviceKinds.IsBoard), "board-dead")
+        var boardSteps = BreakDevices(cluster.Fencing.Where(DeviceKinds.IsManagementBoard), "board-dead")
             .Select(verb => $"  - {{at: 1s, {verb}}}\n");
         var grantSteps = cluster.Tickets.Select(each => each.Ticket).Distinct()
             .Select(ticket => $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n");
@@ -125,20 +129,20 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// </summary>
     public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services)
     {
-        return services.Where(Concerns).GroupBy(BatchKeyOf).Select(batch => batch.ToArray());
+        return services.Where(AppliesTo).GroupBy(BatchKeyOf).Select(batch => batch.ToArray());
 
         int BatchKeyOf(RehearsedService service)
         {
-            var isAlone = services.Count <= MostSingleServices
+            var isAlone = services.Count <= MaxSeparateServices
                 || TargetsIn(service).First().OnFail != FailurePolicy.Default;
             // Only these two faults hit a single service. For any other, one run measures all services.
             if (Name is not ("death" or "stop")) return 0;
             // The negated index is a key that no other service has, because each count is at least 1.
-            return isAlone ? -service.Index : service.Needs.Count;
+            return isAlone ? -service.Index : service.Dependencies.Count;
         }
     }
 
-    private static IEnumerable<RehearsedFault> OfSharedParts(ClusterConfiguration cluster)
+    private static IEnumerable<RehearsedFault> SharedComponentFaults(ClusterConfiguration cluster)
     {
         var quorum = new QuorumSurvey(cluster);
         return
@@ -148,9 +152,12 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
             .. quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)),
             .. quorum.Sites.Select(site => LossOfSite(site.Name, site.Nodes, cluster)),
             .. cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill =>
-                new RehearsedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost", Break([pill], "error")[0])),
-            .. cluster.Fencing.Where(DeviceKinds.IsSupply).Take(MostDevices).Select(each => FailureOf(each, cluster)),
-            .. FencingGap.In(cluster).Select(gap => gap.Level).Distinct().SelectMany(level => Fallback(level, cluster)),
+                new RehearsedFault(
+                    $"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost", BreakDevices([pill], "error")[0])),
+            .. cluster.Fencing.Where(DeviceKinds.IsPowerSupply).Take(MaxFailedDevices)
+                .Select(each => PowerDeviceFailure(each, cluster)),
+            .. FencingGap.In(cluster).Select(gap => gap.Level).Distinct()
+                .SelectMany(level => FallbackLevelFaults(level, cluster)),
         ];
     }
 
@@ -158,19 +165,20 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// Returns a fault that breaks all fencing levels before the given one. Only then does it show that this level
     /// leaves a resource running.
     /// </summary>
-    private static IEnumerable<RehearsedFault> Fallback(FencingLevel level, ClusterConfiguration cluster)
+    private static IEnumerable<RehearsedFault> FallbackLevelFaults(FencingLevel level, ClusterConfiguration cluster)
     {
-        var earlier = cluster.AllNodes.Select(cluster.LevelsOf)
+        var earlierDevices = cluster.AllNodes.Select(cluster.LevelsOf)
             .SelectMany(levels => levels.Any(each => each.Id == level.Id)
                 ? levels.TakeWhile(each => each.Id != level.Id)
                 : [])
             .SelectMany(each => each.Switches).DistinctBy(device => device.Id).ToList();
-        if (earlier.Count == 0) yield break;
+        if (earlierDevices.Count == 0) yield break;
         var device = level.Switches[0];
         yield return new(
-            $"process-with-{device.Id}", $"its cluster process dies, and only {level.Id} can fence", $"kill: {Home}")
+            $"process-with-{device.Id}", $"its cluster process dies, and only {level.Id} can fence",
+            $"kill: {NodePlaceholder}")
         {
-            Before = Break(earlier, "error"), Nodes = device.Targets, ShowsGap = true,
+            StepsBefore = BreakDevices(earlierDevices, "error"), Nodes = device.Targets, ExposesFencingGap = true,
         };
     }
 
@@ -181,8 +189,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     private static RehearsedFault PowerLoss(string name, string title, string nodes, ClusterConfiguration cluster) =>
         new(name, title, $"power-off: {nodes}")
         {
-            After = cluster.Fencing.Any(device => device.Reboots)
-                ? [$"after: 4s, every: 4s, times: {Cuts(cluster)}, power-off: {nodes}"]
+            StepsAfter = cluster.Fencing.Any(device => device.Reboots)
+                ? [$"after: 4s, every: 4s, times: {CountPowerCuts(cluster)}, power-off: {nodes}"]
                 : [],
         };
 
@@ -190,7 +198,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// Returns how many power cuts, one every 4 s, outlast the fencing: three tokens, and for each fencing level its
     /// timeout and a minute.
     /// </summary>
-    private static long Cuts(ClusterConfiguration cluster)
+    private static long CountPowerCuts(ClusterConfiguration cluster)
     {
         const int SecondsBetweenCuts = 4;
         var longestFencingSeconds = cluster.AllNodes
@@ -201,8 +209,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     }
 
     /// <summary>Returns the steps that make the fence devices fail in the given way.</summary>
-    public static string[] Break(IEnumerable<FencingDevice> devices, string how) =>
-        [.. devices.Select(device => $"fail-device: {{device: {device.Id}, how: {how}}}")];
+    public static string[] BreakDevices(IEnumerable<FencingDevice> devices, string failureMode) =>
+        [.. devices.Select(device => $"fail-device: {{device: {device.Id}, how: {failureMode}}}")];
 
     private static RehearsedFault LossOfWitness(string name, string kind, string witness) => new(
         name, $"the {kind} {witness} is lost", $"fail-witness: {{how: down, name: '{witness.Replace("'", "''")}'}}");
@@ -215,22 +223,24 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
         $"site-{site.Replace('/', '-')}", $"the site {site} is lost with its fence devices",
         $"[{string.Join(", ", nodes.Select(cluster.NameOf))}]", cluster) with
     {
-        Before = Break(cluster.Fencing.Where(device => nodes.Contains(device.Targets) && !device.IsWatchdog), "hang"),
+        StepsBefore =
+            BreakDevices(cluster.Fencing.Where(device => nodes.Contains(device.Targets) && !device.IsWatchdog), "hang"),
     };
 
     /// <summary>
     /// Returns a fault in which a power device fails. A machine with two power supplies survives the loss of one, but
     /// is then harder to fence.
     /// </summary>
-    private static RehearsedFault FailureOf(FencingDevice device, ClusterConfiguration cluster)
+    private static RehearsedFault PowerDeviceFailure(FencingDevice device, ClusterConfiguration cluster)
     {
         var isRedundant = device.Targets.Select(cluster.LevelsOf).SelectMany(levels => levels).All(level =>
-            level.Devices.All(each => each.Id != device.Id) || level.Devices.Count(DeviceKinds.IsSupply) > 1);
+            level.Devices.All(each => each.Id != device.Id) || level.Devices.Count(DeviceKinds.IsPowerSupply) > 1);
         var fault = isRedundant
             ? new RehearsedFault(
                 $"hang-with-{device.Id}", $"{device.Id} fails, and then its node hangs",
-                $"{HangIn(cluster)}: {{node: {Home}, for: 24h}}")
-            : PowerLoss($"power-with-{device.Id}", $"its node loses power, and {device.Id} fails too", Home, cluster);
-        return fault with { Before = Break([device], "hang"), Nodes = device.Targets };
+                $"{HangVerbFor(cluster)}: {{node: {NodePlaceholder}, for: 24h}}")
+            : PowerLoss($"power-with-{device.Id}", $"its node loses power, and {device.Id} fails too", NodePlaceholder,
+                cluster);
+        return fault with { StepsBefore = BreakDevices([device], "hang"), Nodes = device.Targets };
     }
 }

@@ -29,30 +29,30 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// </summary>
     public IEnumerable<Resource> Victims => Groups.Select(group => group.Members[VictimIndex]);
 
-    public int VictimIndex { get; set; } = VictimIn(service.Replicas[0].Own.Group, service.NeedsPrimary);
+    public int VictimIndex { get; set; } = FindVictimIndex(service.Replicas[0].Own.Group, service.NeedsPrimary);
 
     public bool NeedsPrimary => service.NeedsPrimary;
 
-    public bool IsReplicated => Groups.Count > 1 || First.CloneOptions is { Max: > 1 };
+    public bool IsReplicated => Groups.Count > 1 || FirstGroup.CloneOptions is { Max: > 1 };
 
     /// <summary>The service itself, and all that it is directly or indirectly placed with or ordered after.</summary>
-    public IReadOnlyList<RehearsedService> Needs { get; private set; } = [];
+    public IReadOnlyList<RehearsedService> Dependencies { get; private set; } = [];
 
     /// <inheritdoc cref="ClientService.UsesDlm"/>
     public bool UsesDlm => service.UsesDlm;
 
     /// <summary>The scenario condition that holds while the service is up.</summary>
-    public string IsUp => $"served({LastMembers.First().Id})";
+    public string UpCondition => $"served({LastMembers.First().Id})";
 
-    private ResourceGroup First => Groups[0];
+    private ResourceGroup FirstGroup => Groups[0];
 
     /// <summary>
     /// Returns whether the resource is an SAP helper. Its vendor forbids a monitor, because a recovery would restart
     /// the SAP instance behind it.
     /// </summary>
-    public static bool IsHelper(Resource resource) => resource.AgentType == "SAPStartSrv";
+    public static bool IsSapHelper(Resource resource) => resource.AgentType == "SAPStartSrv";
 
-    public static IReadOnlyList<RehearsedService> In(ClusterConfiguration cluster)
+    public static IReadOnlyList<RehearsedService> ListFor(ClusterConfiguration cluster)
     {
         var services = ServiceCatalog.Of(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
         var byId = services.ToDictionary(service => service.Id);
@@ -63,19 +63,20 @@ internal sealed class RehearsedService(int index, ClientService service)
             where order.Kind == OrderKind.Mandatory
             from first in order.Firsts
             select (Dependent: order.Then, Primary: first);
-        var needs = colocated.Concat(ordered).ToLookup(each => Find(each.Dependent), each => Find(each.Primary));
+        var directDependencies =
+            colocated.Concat(ordered).ToLookup(each => FindService(each.Dependent), each => FindService(each.Primary));
         foreach (var service in services)
         {
             // The list grows during the loop, until it holds the transitive closure of the dependencies.
-            List<RehearsedService> all = [service];
-            for (var i = 0; i < all.Count; i++)
-                all.AddRange([.. needs[all[i]].OfType<RehearsedService>().Except(all)]);
-            service.Needs = all;
+            List<RehearsedService> closure = [service];
+            for (var i = 0; i < closure.Count; i++)
+                closure.AddRange([.. directDependencies[closure[i]].OfType<RehearsedService>().Except(closure)]);
+            service.Dependencies = closure;
         }
 
         return services;
 
-        RehearsedService? Find(string id)
+        RehearsedService? FindService(string id)
         {
             var groupIndex = cluster.FindGroupWith(id);
             return byId.GetValueOrDefault(groupIndex >= 0 ? ClientService.IdOf(cluster.Groups[groupIndex]) : id);
@@ -87,7 +88,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// its address.
     /// </summary>
     public bool DependsOn(RehearsedService other) =>
-        Needs.Contains(other) || Addresses.Any(address => other.Has(address.Id));
+        Dependencies.Contains(other) || Addresses.Any(address => other.Has(address.Id));
 
     /// <summary>Whether the id is that of one of its parts or addresses.</summary>
     public bool Uses(string id) => Has(id) || Addresses.Any(address => address.Id == id);
@@ -96,9 +97,9 @@ internal sealed class RehearsedService(int index, ClientService service)
     public bool Has(string id) => id == Id || Groups.Any(group => group.Has(id));
 
     /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
-    public TimeSpan MonitorOf(Resource member) => MonitorOf(member, NeedsPrimary);
+    public TimeSpan MonitorIntervalOf(Resource member) => MonitorIntervalOf(member, NeedsPrimary);
 
-    private static TimeSpan MonitorOf(Resource member, bool needsPrimary)
+    private static TimeSpan MonitorIntervalOf(Resource member, bool needsPrimary)
     {
         var servingRole = needsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted;
         var intervals = member.Watch.Monitors
@@ -111,14 +112,14 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// <summary>
     /// Returns the index of the member whose death takes longest to notice. In a tie, it is the last such member.
     /// </summary>
-    private static int VictimIn(ResourceGroup group, bool needsPrimary)
+    private static int FindVictimIndex(ResourceGroup group, bool needsPrimary)
     {
         return Enumerable.Range(0, group.StartedMembers).Reverse().MaxBy(index => TimeToNotice(group.Members[index]));
 
         TimeSpan TimeToNotice(Resource member)
         {
-            if (member.IsWatched) return MonitorOf(member, needsPrimary) * member.Watch.Failures;
-            return IsHelper(member) ? TimeSpan.Zero : TimeSpan.MaxValue;
+            if (member.IsWatched) return MonitorIntervalOf(member, needsPrimary) * member.Watch.Failures;
+            return IsSapHelper(member) ? TimeSpan.Zero : TimeSpan.MaxValue;
         }
     }
 }

@@ -10,16 +10,16 @@ namespace Ocf.Cli;
 internal sealed class RuleAttributes(ClusterConfiguration cluster)
 {
     /// <summary>The names of the attributes that constraints read, without the built-in ones.</summary>
-    private readonly string[] _read =
+    private readonly string[] _referencedNames =
     [
-        .. cluster.Locations.SelectMany(NamesIn).Concat(cluster.Colocations.Select(each => each.NodeAttribute))
+        .. cluster.Locations.SelectMany(AttributeNamesIn).Concat(cluster.Colocations.Select(each => each.NodeAttribute))
             .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").Distinct(),
     ];
 
     /// <summary>The attributes that constraints read, but that neither a node nor a known agent defines.</summary>
-    public IEnumerable<string> Unknown => _read
+    public IEnumerable<string> Unknown => _referencedNames
         .Except(cluster.Resources.SelectMany(SetBy).Select(each => each.Name))
-        .Except(cluster.Resources.Where(each => each.IsPromotable).Select(ScoreName))
+        .Except(cluster.Resources.Where(each => each.IsPromotable).Select(PromotionScoreName))
         .Except(cluster.Nodes.SelectMany(node => node.Attributes).Select(each => each.Key));
 
     public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(WithNested)
@@ -30,7 +30,8 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     {
         var names = cluster.Resources.SelectMany(SetBy).Where(each => each.Unreachable is not null)
             .Select(each => each.Name).Append("routers").ToList();
-        return cluster.Locations.Where(each => NamesIn(each).Any(names.Contains)).SelectMany(each => each.Resources);
+        return cluster.Locations.Where(each => AttributeNamesIn(each).Any(names.Contains))
+            .SelectMany(each => each.Resources);
     }
 
     /// <summary>
@@ -38,36 +39,38 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// </summary>
     public IEnumerable<string> AttractedTo(Resource clone)
     {
-        var locations = cluster.Locations.Where(each => NamesIn(each).Contains(ScoreName(clone)));
+        var locations = cluster.Locations.Where(each => AttributeNamesIn(each).Contains(PromotionScoreName(clone)));
         var rulesByResource = locations
             .SelectMany(each => each.Resources, (each, id) => (id, each.Rules))
             .GroupBy(each => each.id, each => each.Rules);
         return rulesByResource
-            .Where(same => same.All(rules => rules.All(rule => rule.Score >= 0)))
-            .Select(same => same.Key);
+            .Where(resourceRules => resourceRules.All(rules => rules.All(rule => rule.Score >= 0)))
+            .Select(resourceRules => resourceRules.Key);
     }
 
     /// <summary>Returns the attributes that a resource's agent sets and that a constraint reads.</summary>
     public AgentAttribute[] SetBy(Resource resource) =>
-        [.. ModelsOf(resource).Concat(ScoreOf(resource)).Where(one => _read.Contains(one.Name))];
+        [.. KnownAttributesOf(resource).Concat(PromotionScoreOf(resource))
+            .Where(attribute => _referencedNames.Contains(attribute.Name))];
 
     /// <summary>Returns a value for each <see cref="Unknown"/> attribute with which its rules admit a node.</summary>
-    public KeyValuePair<string, string>[] Admitting() =>
-        [.. from name in Unknown from value in Admitting(name).Take(1) select KeyValuePair.Create(name, value)];
+    public KeyValuePair<string, string>[] AdmittingValues() =>
+        [.. from name in Unknown from value in AdmittingValues(name).Take(1) select KeyValuePair.Create(name, value)];
 
-    private static string ScoreName(Resource resource) => $"master-{resource.Id}";
+    private static string PromotionScoreName(Resource resource) => $"master-{resource.Id}";
 
     /// <summary>
     /// Models the promotion score that a resource's agent sets. For an unknown agent, the primary gets the highest
     /// score that a rule asks for.
     /// </summary>
-    private IEnumerable<AgentAttribute> ScoreOf(Resource resource)
+    private IEnumerable<AgentAttribute> PromotionScoreOf(Resource resource)
     {
-        var name = ScoreName(resource);
-        if (!resource.IsPromotable || resource.IsDatabase || !_read.Contains(name)) yield break;
-        var asked = Admitting(name).Select(each => Number(each, defaultValue: 0)).Where(each => each > 1).Distinct()
-            .OrderDescending().ToList();
-        var (promoted, replica) = (resource.AgentType, asked) switch
+        var name = PromotionScoreName(resource);
+        if (!resource.IsPromotable || resource.IsDatabase || !_referencedNames.Contains(name)) yield break;
+        var requiredScores =
+            AdmittingValues(name).Select(each => ParseNumber(each, defaultValue: 0)).Where(each => each > 1).Distinct()
+                .OrderDescending().ToList();
+        var (promoted, replica) = (resource.AgentType, requiredScores) switch
         {
             ("SAPHana" or "SAPHanaController", _) => (150L, 100L),
             ("pgsql", _) => (1000, 100),
@@ -75,37 +78,37 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
             ("drbd", _) => (10000, 10000),
             ("Stateful", _) or (_, []) => (10, 5),
             (_, [var first, var second, ..]) => (first, second),
-            _ => (asked[0], asked[0] / 2),
+            _ => (requiredScores[0], requiredScores[0] / 2),
         };
         yield return new(name, $"{replica}") { Promoted = $"{promoted}" };
     }
 
-    private IEnumerable<string> Admitting(string name) => (
+    private IEnumerable<string> AdmittingValues(string name) => (
         from rule in cluster.Locations.SelectMany(each => each.Rules)
         from test in TestsIn(rule)
         where test.Attribute == name
         orderby test.Value is null
-        select Admitting(test, bans: rule.Score < 0)).OfType<string>();
+        select AdmittingValues(test, isBan: rule.Score < 0)).OfType<string>();
 
     /// <summary>
     /// Returns a value that fails the test of a banning rule, or passes that of any other rule; null if the operation
     /// suggests none.
     /// </summary>
-    private static string? Admitting(AttributeCondition test, bool bans) => (bans, test.Operation) switch
+    private static string? AdmittingValues(AttributeCondition test, bool isBan) => (isBan, test.Operation) switch
     {
         (true, "ne" or "lt") or (false, "eq" or "gte") => test.Value,
-        (true, "lte") or (false, "gt") => $"{Number(test.Value, defaultValue: 0) + 1}",
+        (true, "lte") or (false, "gt") => $"{ParseNumber(test.Value, defaultValue: 0) + 1}",
         (true, "not_defined") or (false, "defined") => "1",
         _ => null,
     };
 
     /// <summary>Returns the attributes that a well-known agent sets, with the values that it gives them.</summary>
-    private static AgentAttribute[] ModelsOf(Resource resource)
+    private static AgentAttribute[] KnownAttributesOf(Resource resource)
     {
-        var multiplier = Number(Parameter("multiplier"), defaultValue: 1);
+        var multiplier = ParseNumber(Parameter("multiplier"), defaultValue: 1);
         var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
         var dampen = TimeSpan.FromSeconds(
-            Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
+            Math.Clamp(ParseNumber(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
         return resource.AgentType switch
         {
@@ -143,10 +146,10 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         string? Parameter(string name) => resource.Parameters.FirstOrDefault(each => each.Key == name).Value;
     }
 
-    private static long Number(string? text, int defaultValue) =>
+    private static long ParseNumber(string? text, int defaultValue) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : defaultValue;
 
-    private static IEnumerable<string> NamesIn(LocationConstraint location) => location.Rules
+    private static IEnumerable<string> AttributeNamesIn(LocationConstraint location) => location.Rules
         .SelectMany(rule => TestsIn(rule).Select(test => test.Attribute).Append(rule.ScoreAttribute)).OfType<string>();
 
     private static IEnumerable<AttributeCondition> TestsIn(Rule rule) =>

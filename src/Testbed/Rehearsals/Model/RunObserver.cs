@@ -17,7 +17,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public NodeSet Quorate => Reachable.Where(World.Truth.Beliefs.IsQuorate);
 
     /// <summary>The nodes that a reachable, quorate node has lost and does not know to be fenced.</summary>
-    public NodeSet Unconfirmed => Quorate.Select(UnconfirmedOn).Aggregate(NodeSet.Empty, (all, each) => all | each);
+    public NodeSet UncleanNodes => Quorate.Select(UnconfirmedOn).Aggregate(NodeSet.Empty, (all, each) => all | each);
 
     /// <summary>Whether a node whose network cable is unplugged has quorum.</summary>
     public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Where(World.Truth.Beliefs.IsQuorate).IsEmpty;
@@ -46,7 +46,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     /// <param name="timeout">
     /// How long nothing must change while a service is down, or a fencing may still happen.
     /// </param>
-    public RunOptions Options(TimeSpan earliest, TimeSpan hold, TimeSpan timeout) => new()
+    public RunOptions CreateRunOptions(TimeSpan earliest, TimeSpan hold, TimeSpan timeout) => new()
     {
         StopAtFailure = false,
         Observer = Observe,
@@ -77,10 +77,10 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
 
     private bool HasSettled(TimeSpan earliest, TimeSpan hold, TimeSpan timeout)
     {
-        var quiet = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
-        if (quiet < hold.Ticks) return false;
+        var quietTicks = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
+        if (quietTicks < hold.Ticks) return false;
         var isBusy = World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving));
         if (isBusy) return false;
-        return quiet >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
+        return quietTicks >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
     }
 }

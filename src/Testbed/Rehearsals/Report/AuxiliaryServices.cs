@@ -4,7 +4,7 @@ namespace Ocf.Cli;
 internal static class AuxiliaryServices
 {
     /// <summary>Agent types that serve only the cluster itself.</summary>
-    private static readonly string[] Helpers =
+    private static readonly string[] HelperAgents =
     [
         "ping", "pingd", "ethmonitor", "ifspeed", "attribute", "SysInfo", "NodeUtilization", "ClusterMon", "MailTo",
         "HealthCPU", "HealthIOWait", "HealthSMART", "storage-mon", "healthLNET", "healthLUSTRE", "azure-events",
@@ -15,20 +15,21 @@ internal static class AuxiliaryServices
     /// Agent types that count as services of their own, unless another service needs them and so already includes their
     /// downtime.
     /// </summary>
-    private static readonly string[] Foundations =
+    private static readonly string[] InfrastructureAgents =
     [
         "drbd", "LVM", "LVM-activate", "Filesystem", "ZFS", "Raid1", "mdraid", "iscsi", "crypt", "sfex", "portblock",
         "IPaddr", "IPaddr2", "IPv6addr", "IPsrcaddr", "Route",
     ];
 
-    public static HashSet<RehearsedService> Among(IReadOnlyList<RehearsedService> services)
+    public static HashSet<RehearsedService> Find(IReadOnlyList<RehearsedService> services)
     {
-        var helpers = services.Where(each => ConsistsOf(each, Helpers)).ToList();
+        var helpers = services.Where(each => ConsistsOf(each, HelperAgents)).ToList();
         // If the cluster has nothing but helpers, they are what the user cares about.
         if (helpers.Count == services.Count) return [];
-        string[] lesser = [.. Helpers, .. Foundations];
-        var plain = services.Where(each => ConsistsOf(each, lesser)).ToHashSet();
-        return [.. helpers, .. services.Except(plain).SelectMany(each => each.Needs).Where(plain.Contains)];
+        string[] supportingAgents = [.. HelperAgents, .. InfrastructureAgents];
+        var supportingServices = services.Where(each => ConsistsOf(each, supportingAgents)).ToHashSet();
+        return [.. helpers, .. services.Except(supportingServices).SelectMany(each => each.Dependencies)
+            .Where(supportingServices.Contains)];
     }
 
     private static bool ConsistsOf(RehearsedService service, string[] types) =>

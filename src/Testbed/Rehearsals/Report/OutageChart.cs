@@ -9,15 +9,15 @@ internal sealed class OutageChart
     /// <summary>
     /// The maximum number of runs to chart. A chart repeats and records a run, so only the worst rows get one.
     /// </summary>
-    private const int MostRuns = 60;
+    private const int MaxRuns = 60;
 
     /// <summary>The limit on the number of recorded runs multiplied by the number of resources.</summary>
-    private const int MostRecorded = 5000;
+    private const int RecordingBudget = 5000;
 
-    private const int MostCharts = 300;
+    private const int MaxCharts = 300;
 
     /// <summary>How much is shown of an outage that never ends.</summary>
-    private static readonly TimeSpan Endless = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan EndlessOutageLength = TimeSpan.FromSeconds(30);
 
     private readonly TimelineRun _run;
     private readonly Outage _outage;
@@ -28,24 +28,24 @@ internal sealed class OutageChart
     {
         _run = run;
         _outage = outage;
-        var fault = outage.FaultAt.Ticks;
-        var end = fault;
-        if (outage.Spans is [.., var last]) end = outage.IsLost ? last.From + Endless.Ticks : last.Until;
-        var margin = BandChart.MarginOf(end - fault);
-        _from = Math.Max(0, fault - margin);
+        var faultTicks = outage.FaultAt.Ticks;
+        var end = faultTicks;
+        if (outage.Spans is [.., var last]) end = outage.IsLost ? last.From + EndlessOutageLength.Ticks : last.Until;
+        var margin = BandChart.MarginOf(end - faultTicks);
+        _from = Math.Max(0, faultTicks - margin);
         _until = Math.Min(run.End, end + margin);
     }
 
     /// <summary>Returns the charts of the worst rows. Rows with the same worst run share one recording.</summary>
-    public static Dictionary<RehearsalRow, string> AllOf(RehearsalReport report, RehearsalRunner runner)
+    public static Dictionary<RehearsalRow, string> RenderWorstRows(RehearsalReport report, RehearsalRunner runner)
     {
-        var most = Math.Clamp(MostRecorded / report.Rehearsal.Source.Cluster.Resources.Count, 1, MostRuns);
-        var runs = report.Ranked.Take(MostCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(most);
-        var chartsByRun = runner.Map("drawing the worst runs", runs.ToArray(), same =>
+        var maxRuns = Math.Clamp(RecordingBudget / report.Rehearsal.Source.Cluster.Resources.Count, 1, MaxRuns);
+        var runs = report.Ranked.Take(MaxCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(maxRuns);
+        var chartsByRun = runner.Map("drawing the worst runs", runs.ToArray(), rowsOfRun =>
         {
-            var run = same.Key.Cell.Record(same.Key.Seed);
-            var nodes = NodeBands.Of(run);
-            return same.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(nodes))).ToList();
+            var run = rowsOfRun.Key.Cell.RecordTimeline(rowsOfRun.Key.Seed);
+            var nodes = NodeBands.Build(run);
+            return rowsOfRun.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(nodes))).ToList();
         });
         return chartsByRun.SelectMany(charts => charts).ToDictionary();
     }
@@ -63,13 +63,13 @@ internal sealed class OutageChart
         {
             Add(_run.Scenario.Cluster.NameOf(node), Simplify(nodes[node.Index]), isHeading: true);
             foreach (var member in _outage.Service.Members)
-                Add(member.Id, Simplify(ResourceBands.Of(_run, member.Index, node)));
+                Add(member.Id, Simplify(ResourceBands.Build(_run, member.Index, node)));
         }
 
         chart.AddAxis("since the fault", _outage.FaultAt.Ticks);
         var styles = shown.Select(band => band.Style).Distinct();
-        var keys = styles.Select(style => $"<i class=\"{style}\">{WordsOf(style)}</i>");
-        return $"{chart.ToHtml()}<div class=\"chart legend\">{string.Concat(keys)}</div>";
+        var legend = styles.Select(style => $"<i class=\"{style}\">{LabelOf(style)}</i>");
+        return $"{chart.ToHtml()}<div class=\"chart legend\">{string.Concat(legend)}</div>";
 
         void Add(string label, IEnumerable<Band> bands, bool isHeading = false)
         {
@@ -91,13 +91,13 @@ internal sealed class OutageChart
             if (joined is [.., var last] && (last.Style, last.Until) == (style, band.From))
                 joined[^1] = last with { Until = band.Until };
             else
-                joined.Add(band with { Style = style, Text = WordsOf(style) });
+                joined.Add(band with { Style = style, Text = LabelOf(style) });
         }
 
         return joined;
     }
 
-    private static string WordsOf(string style) => style switch
+    private static string LabelOf(string style) => style switch
     {
         "active" => "up",
         "outage" => "down",
@@ -113,16 +113,16 @@ internal sealed class OutageChart
 
     private IEnumerable<Band> ServiceBands()
     {
-        var up = _from;
+        var upSince = _from;
         foreach (var (from, until) in _outage.Spans)
         {
-            yield return new Band(up, from, "active", "up");
+            yield return new Band(upSince, from, "active", "up");
             yield return new Band(from, until, "outage", _outage.IsLost && until == _run.End
                 ? "down until repaired"
-                : $"down for {Rehearsal.Time(new TimeSpan(until - from))}");
-            up = until;
+                : $"down for {Rehearsal.FormatTime(new TimeSpan(until - from))}");
+            upSince = until;
         }
 
-        yield return new Band(up, _until, "active", "up");
+        yield return new Band(upSince, _until, "active", "up");
     }
 }

@@ -6,16 +6,16 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class RehearsalFolder(string folder, RehearsalReport report, RehearsalRunner runner)
 {
-    public const string Page = "index.html";
+    public const string IndexFile = "index.html";
 
     /// <summary>
     /// The limit on the number of scenario files multiplied by the number of resources, since each file contains the
     /// whole cluster.
     /// </summary>
-    private const int MostWritten = 100_000;
+    private const int ScenarioFileBudget = 100_000;
 
     /// <summary>The minimum budget for shrinking. Fewer runs would hardly remove a step from a scenario.</summary>
-    private const int LeastShrinkRuns = 10;
+    private const int MinShrinkRuns = 10;
 
     private readonly Rehearsal _rehearsal = report.Rehearsal;
     private readonly HashSet<string> _files = [];
@@ -30,34 +30,35 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
         // Rows that share their worst run have the same events, so one row of each run comes first.
         var firstOfEachRun = ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines);
         ranked = [.. firstOfEachRun.Union(ranked)];
-        var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);
-        foreach (var (row, worst) in ranked.Take(scenarios))
-            SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds, row.ExceededLimit));
+        var maxScenarios = Math.Max(timelines, ScenarioFileBudget / _rehearsal.Source.Cluster.Resources.Count);
+        foreach (var (row, worst) in ranked.Take(maxScenarios))
+            SaveScenario(row.Name, worst.Cell.WriteScenario(row.Service, _rehearsal.Seeds, row.ExceededLimit));
         SaveScenario(RehearsalSwarm.Name, swarm.Text);
         // A run of the swarm is several times as long as another, and shrinking must not outlast the rehearsal.
-        var runs = Math.Max(LeastShrinkRuns, _rehearsal.Runs / 8 / Math.Max(1, swarm.Failures.Count));
+        var shrinkRuns = Math.Max(MinShrinkRuns, _rehearsal.Runs / 8 / Math.Max(1, swarm.Failures.Count));
         var shrunk = runner.Map(
             "shrinking the random faults", [.. swarm.Failures.OrderBy(report.IsAccepted).DistinctBy(each => each.Name)],
-            failure => (failure.Name, Text: swarm.Shrink(failure, runs, stop)));
+            failure => (failure.Name, Text: swarm.Shrink(failure, shrinkRuns, stop)));
         foreach (var (name, text) in shrunk) SaveScenario(name, text);
         var swarmTimelines = runner.Map(
-            "writing their timelines", [.. shrunk.Take(timelines)], each => SaveTimeline(each.Name, Record(each)));
+            "writing their timelines", [.. shrunk.Take(timelines)],
+            each => SaveTimeline(each.Name, RecordTimeline(each)));
         _files.UnionWith(swarmTimelines);
         var rowTimelines = runner.Map(
             "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
-            each => SaveTimeline(each.Row.Name, each.Worst.Cell.Record(each.Worst.Seed)));
+            each => SaveTimeline(each.Row.Name, each.Worst.Cell.RecordTimeline(each.Worst.Seed)));
         _files.UnionWith(rowTimelines);
-        TextFile.Save(Path.Combine(folder, Page), page => new RehearsalPage(report, charts, _files, page).Write());
-        WholeFile.Write(
+        TextFile.Save(Path.Combine(folder, IndexFile), page => new RehearsalPage(report, charts, _files, page).Write());
+        AtomicOutputFile.Write(
             Path.Combine(folder, JUnitDocument.FileName), stream => RehearsalTables.WriteJUnit(report, stream));
-        WholeFile.Write(
+        AtomicOutputFile.Write(
             Path.Combine(folder, RehearsalTables.CsvFile), stream => RehearsalTables.WriteCsv(report, stream));
     }
 
-    private static TimelineRun Record((string Name, string Text) file)
+    private static TimelineRun RecordTimeline((string Name, string Text) file)
     {
         var scenario = EmbeddedScenario.Parse(file.Text, file.Name);
-        return TimelineRun.Make(scenario, scenario.Seeds.All().First(), withChanges: false);
+        return TimelineRun.Record(scenario, scenario.Seeds.All().First(), withChanges: false);
     }
 
     private void SaveScenario(string name, string text)

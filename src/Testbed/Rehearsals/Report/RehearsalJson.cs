@@ -16,59 +16,59 @@ internal static class RehearsalJson
         json.WriteString("cluster", rehearsal.Name);
         json.WriteString("caveat", Rehearsal.Caveat);
         json.WriteBoolean("passed", report.Passes);
-        Strings(json, "notAccepted", report.Unaccepted.Select(each => $"{each}"));
-        Strings(json, "acceptedButAbsent", report.Unused.Select(each => $"{each.Line}"));
-        Strings(json, "auxiliary", report.Auxiliary.Select(each => each.Id));
-        Objects(json, "importRemarks", rehearsal.Source.Remarks, remark =>
+        WriteStrings(json, "notAccepted", report.Unaccepted.Select(each => $"{each}"));
+        WriteStrings(json, "acceptedButAbsent", report.UnusedAcceptances.Select(each => $"{each.Line}"));
+        WriteStrings(json, "auxiliary", report.Auxiliary.Select(each => each.Id));
+        WriteObjects(json, "importRemarks", rehearsal.Source.Remarks, remark =>
         {
-            json.WriteString("impact", Rehearsal.Word(remark.Impact));
+            json.WriteString("impact", Rehearsal.NameOf(remark.Impact));
             json.WriteString("file", remark.File);
             json.WriteNumber("line", remark.Line);
             json.WriteString("what", remark.What);
             json.WriteBoolean("assumed", remark.IsAssumption);
         });
         var advice = rehearsal.Advice.ToDictionary(each => each.Before);
-        Objects(json, "faults", rehearsal.Rows, row =>
+        WriteObjects(json, "faults", rehearsal.Rows, row =>
         {
             json.WriteString("service", row.Service.Id);
             json.WriteString("fault", row.Fault.Name);
-            Figures(json, row);
-            if (row.HasTrouble) json.WriteBoolean("accepted", report.IsAccepted(row));
+            WriteFigures(json, row);
+            if (row.HasFailed) json.WriteBoolean("accepted", report.IsAccepted(row));
             if (row.WorstOutage?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
-            if (row.IdleSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.IdleSeeds));
+            if (row.NeverRanSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.NeverRanSeeds));
             json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
-            if (advice.TryGetValue(row, out var given)) Write(json, given);
+            if (advice.TryGetValue(row, out var rowAdvice)) Write(json, rowAdvice);
         });
         json.WriteNumber("randomRuns", rehearsal.Swarm.Runs);
-        Objects(json, "randomFailures", rehearsal.Swarm.Failures, failure =>
+        WriteObjects(json, "randomFailures", rehearsal.Swarm.Failures, failure =>
         {
-            json.WriteString("what", failure.What);
+            json.WriteString("what", failure.Description);
             json.WriteNumber("runs", failure.Seeds.Count);
             json.WriteNumber("firstSeed", failure.Seeds[0]);
             json.WriteString("cure", failure.Remedy);
             json.WriteBoolean("accepted", report.IsAccepted(failure));
-            Write(json, failure.Whose, failure.Commands);
+            Write(json, failure.Attribution, failure.Commands);
         });
-        Objects(json, "doctor", rehearsal.Doctor, found => Write(json, found));
-        Objects(json, "times", rehearsal.Times, source =>
+        WriteObjects(json, "doctor", rehearsal.DoctorFindings, found => Write(json, found));
+        WriteObjects(json, "times", rehearsal.Times, source =>
         {
             json.WriteString("of", source.Subject);
-            json.WriteString("basis", Rehearsal.Word(source.Basis));
+            json.WriteString("basis", Rehearsal.NameOf(source.Basis));
             json.WriteString("takes", source.Times);
         });
-        Strings(json, "assumptions", rehearsal.Assumed);
+        WriteStrings(json, "assumptions", rehearsal.Assumed);
         json.WriteEndObject();
     }
 
     private static void Write(Utf8JsonWriter json, Advice advice)
     {
-        json.WriteString(advice.Before.IsGood ? "faster" : "cure", advice.Remedy);
+        json.WriteString(advice.Before.RecoversSafely ? "faster" : "cure", advice.Remedy);
         json.WriteString("why", advice.Before.Why);
-        Strings(json, "rejected", advice.Rejected);
+        WriteStrings(json, "rejected", advice.Rejected);
         Write(json, advice.Whose, advice.Commands);
         if (advice.After is not { } after) return;
         json.WriteStartObject("after");
-        Figures(json, after);
+        WriteFigures(json, after);
         json.WriteEndObject();
     }
 
@@ -83,31 +83,31 @@ internal static class RehearsalJson
         Write(json, found.Whose, found.Commands);
     }
 
-    private static void Write(Utf8JsonWriter json, Attribution? whose, IReadOnlyList<string> commands)
+    private static void Write(Utf8JsonWriter json, Attribution? attribution, IReadOnlyList<string> commands)
     {
-        Strings(json, "commands", commands);
-        if (whose is null) return;
-        json.WriteString("whose", whose.Key);
-        json.WriteString("whoseReason", whose.Sentence);
+        WriteStrings(json, "commands", commands);
+        if (attribution is null) return;
+        json.WriteString("whose", attribution.Key);
+        json.WriteString("whoseReason", attribution.Sentence);
     }
 
-    private static void Figures(Utf8JsonWriter json, RehearsalRow row)
+    private static void WriteFigures(Utf8JsonWriter json, RehearsalRow row)
     {
         json.WriteNumber("runs", row.Runs);
-        json.WriteNumber("lost", row.Lost);
-        json.WriteNumber("medianSeconds", JsonText.Seconds(row.Median));
-        json.WriteNumber("worstSeconds", JsonText.Seconds(row.Worst));
-        json.WriteString("basis", Rehearsal.Word(row.Basis));
+        json.WriteNumber("lost", row.UnrecoveredRuns);
+        json.WriteNumber("medianSeconds", JsonText.ToSeconds(row.MedianDowntime));
+        json.WriteNumber("worstSeconds", JsonText.ToSeconds(row.WorstDowntime));
+        json.WriteString("basis", Rehearsal.NameOf(row.Basis));
     }
 
-    private static void Strings(Utf8JsonWriter json, string name, IEnumerable<string> items)
+    private static void WriteStrings(Utf8JsonWriter json, string name, IEnumerable<string> items)
     {
         json.WriteStartArray(name);
         foreach (var item in items) json.WriteStringValue(item);
         json.WriteEndArray();
     }
 
-    private static void Objects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
+    private static void WriteObjects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
     {
         json.WriteStartArray(name);
         foreach (var item in items)

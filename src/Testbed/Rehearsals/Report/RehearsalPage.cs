@@ -14,29 +14,29 @@ internal sealed class RehearsalPage(
     private readonly Rehearsal _rehearsal = report.Rehearsal;
     private readonly ReportSections _sections = new(report);
 
-    private readonly TimeSpan _longest =
-        report.Rehearsal.Rows.Select(row => row.Worst).Append(TimeSpan.FromSeconds(1)).Max();
+    private readonly TimeSpan _longestDowntime =
+        report.Rehearsal.Rows.Select(row => row.WorstDowntime).Append(TimeSpan.FromSeconds(1)).Max();
 
-    public static string Head(string title) => $"""
+    public static string RenderHead(string title) => $"""
         <!DOCTYPE html>
         <html lang="en">
         <meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-        <title>{Text(title)}</title>
-        <style>{BandChart.StyleSheet}{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
-        <h1>{Text(title)}</h1>
+        <title>{HtmlEncode(title)}</title>
+        <style>{BandChart.StyleSheet}{EmbeddedScenario.ReadText("Rehearsals.rehearsal.css")}</style>
+        <h1>{HtmlEncode(title)}</h1>
         """;
 
     public void Write()
     {
         page.WriteLine($"""
-            {Head($"Rehearsal of {_rehearsal.Name}")}
-            <p><strong class="{(report.Passes ? "good" : "bad")}">{Text(report.Verdict)}</strong> {report.Proviso}
-            <span class="quiet">{_rehearsal.Size}</span><br>{Rehearsal.Caveat}</p>
-            {new DowntimeTable(report, report.Leading).ToHtml()}
+            {RenderHead($"Rehearsal of {_rehearsal.Name}")}
+            <p><strong class="{(report.Passes ? "good" : "bad")}">{HtmlEncode(report.Verdict)}</strong> {report.AssumptionCaveat}
+            <span class="quiet">{_rehearsal.SizeText}</span><br>{Rehearsal.Caveat}</p>
+            {new DowntimeTable(report, report.MainServices).ToHtml()}
             """);
-        Fold(all => page.WriteLine(new DowntimeTable(report, all).ToHtml()));
+        WriteCollapsed(services => page.WriteLine(new DowntimeTable(report, services).ToHtml()));
         page.WriteLine($"""
             <p class="note">A time with ≈ rests on a guess, and a shaded one is a minute or more.
             Each cell leads to its worst run.</p>
@@ -44,26 +44,26 @@ internal sealed class RehearsalPage(
         foreach (var section in _sections.Findings) Write(section, "findings");
         WriteRandomFaults();
         foreach (var section in _sections.Import) Write(section, "notes");
-        Write(report.Leading);
-        Fold(Write);
+        Write(report.MainServices);
+        WriteCollapsed(Write);
         foreach (var section in _sections.Notes) Write(section, "notes");
         page.WriteLine("</html>");
     }
 
     /// <summary>Writes the further and the auxiliary services, each list in a collapsed section.</summary>
-    private void Fold(Action<IReadOnlyList<RehearsedService>> write)
+    private void WriteCollapsed(Action<IReadOnlyList<RehearsedService>> write)
     {
-        var folds = new[] { (report.Further, "more service"), (report.Auxiliary, "auxiliary resource") };
-        foreach (var (all, kind) in folds)
+        var folds = new[] { (report.FurtherServices, "more service"), (report.Auxiliary, "auxiliary resource") };
+        foreach (var (services, kind) in folds)
         {
-            if (all.Count == 0) continue;
-            var failing = all.Count(each => report.Rows[each].Any(report.Fails));
+            if (services.Count == 0) continue;
+            var failing = services.Count(each => report.Rows[each].Any(report.Fails));
             page.WriteLine($"""
-                <details class="fold"><summary>{Words.Count(all.Count, kind)}:
-                {Text(Rehearsal.List(all.Select(each => each.Id)))}
+                <details class="fold"><summary>{HumanFormat.Count(services.Count, kind)}:
+                {HtmlEncode(Rehearsal.FormatList(services.Select(each => each.Id)))}
                 {(failing == 0 ? "" : $"<span class=\"bad\">({failing} with a failure)</span>")}</summary>
                 """);
-            write(all);
+            write(services);
             page.WriteLine("</details>");
         }
     }
@@ -72,23 +72,26 @@ internal sealed class RehearsalPage(
     {
         page.WriteLine($"<h2>{RehearsalSwarm.Title}</h2><p>After their repair, {_rehearsal.Swarm.Summary}.</p>");
         var items = _rehearsal.Swarm.Failures.Select(failure =>
-            Item(_sections.ItemOf(failure), $"<p class=\"note\">{Links(failure.Name)} {Accepting(failure.Lines)}</p>"));
+            RenderItem(
+                _sections.ItemOf(failure), $"<p class=\"note\">{Links(failure.Name)} {AcceptHint(failure.Lines)}</p>"));
         page.WriteLine($"<ul class=\"findings\">{string.Concat(items)}</ul>");
     }
 
     private void Write(ReportSection section, string style)
     {
-        var items = string.Concat(section.Items.Select(item => Item(item)));
+        var items = string.Concat(section.Items.Select(item => RenderItem(item)));
         if (items != "") page.WriteLine($"<h2>{section.Title}</h2><ul class=\"{style}\">{items}</ul>");
     }
 
-    private static string Item(ReportItem item, string footer = "")
+    private static string RenderItem(ReportItem item, string footer = "")
     {
-        var head = $"<li><p>{Text(item.Head)}</p>";
-        var owner = item.Whose is { } whose ? $"<p class=\"whose {whose.Key}\">{Text(whose.Sentence)}</p>" : "";
-        var lines = string.Concat(item.Lines.Select(line => $"<p>{Text(line)}</p>"));
+        var head = $"<li><p>{HtmlEncode(item.Head)}</p>";
+        var owner = item.Attribution is { } attribution
+            ? $"<p class=\"whose {attribution.Key}\">{HtmlEncode(attribution.Sentence)}</p>"
+            : "";
+        var lines = string.Concat(item.Lines.Select(line => $"<p>{HtmlEncode(line)}</p>"));
         var commands = item.Commands.Count > 0
-            ? $"<p>{ReportItem.CommandsTitle}</p><pre>{Text(string.Join('\n', item.Commands))}</pre>"
+            ? $"<p>{ReportItem.CommandsTitle}</p><pre>{HtmlEncode(string.Join('\n', item.Commands))}</pre>"
             : "";
         return head + owner + lines + commands + $"{footer}</li>\n";
     }
@@ -98,7 +101,7 @@ internal sealed class RehearsalPage(
         foreach (var service in services)
         {
             page.WriteLine($"""
-                <header><h2>{Text(service.Id)} is down when</h2><span>median</span><span>worst</span>
+                <header><h2>{HtmlEncode(service.Id)} is down when</h2><span>median</span><span>worst</span>
                 <span></span><span>times</span></header>
                 """);
             foreach (var row in report.Rows[service]) Write(row);
@@ -108,30 +111,30 @@ internal sealed class RehearsalPage(
     private void Write(RehearsalRow row)
     {
         var style = report.Fails(row) ? "bad" : "quiet";
-        var figures = row.HasTrouble ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
-            <span>{Rehearsal.Time(row.Median)}</span><span>{Rehearsal.Time(row.Worst)}</span>
-            <span class="bar"><i style="width:{BandChart.Percent(row.Worst / _longest)}"></i>
-            <i style="width:{BandChart.Percent(row.Median / _longest)}"></i></span>
-            <span class="quiet">{Rehearsal.Word(row.Basis)}</span>
+        var figures = row.HasFailed ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
+            <span>{Rehearsal.FormatTime(row.MedianDowntime)}</span><span>{Rehearsal.FormatTime(row.WorstDowntime)}</span>
+            <span class="bar"><i style="width:{BandChart.Percent(row.WorstDowntime / _longestDowntime)}"></i>
+            <i style="width:{BandChart.Percent(row.MedianDowntime / _longestDowntime)}"></i></span>
+            <span class="quiet">{Rehearsal.NameOf(row.Basis)}</span>
             """;
         var uncharted = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
-        var run = row.WorstOutage is { } shown ? $"The worst run has seed {shown.Seed}.{uncharted}" : "";
+        var run = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{uncharted}" : "";
         // Put the id inside the details element: a browser opens the details around a link's target, but not the target
         // itself.
         page.WriteLine($"""
-            <details class="row"><summary><span>{Text(row.Title)}</span>{figures}</summary><div id="{Text(row.Name)}">
-            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasTrouble ? "" : Text(row.Why))} {run}
-            {Links(row.Name)} {Accepting(FailureLine.Of(row))}</p></div></details>
+            <details class="row"><summary><span>{HtmlEncode(row.Title)}</span>{figures}</summary><div id="{HtmlEncode(row.Name)}">
+            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Why))} {run}
+            {Links(row.Name)} {AcceptHint(FailureLine.FromRow(row))}</p></div></details>
             """);
     }
 
     /// <summary>Returns the hint on how to accept the failures; empty if all are accepted already.</summary>
-    private string Accepting(IEnumerable<FailureLine> lines)
+    private string AcceptHint(IEnumerable<FailureLine> lines)
     {
-        var open = lines.Where(each => !report.Accepted.Covers(each))
-            .Select(each => $"<code>{Text($"{each}")}</code>").ToList();
-        if (open.Count == 0) return "";
-        return $"If this is intended, add {Rehearsal.List(open)} to the file of <code>--accept</code>.";
+        var unaccepted = lines.Where(each => !report.Accepted.Covers(each))
+            .Select(each => $"<code>{HtmlEncode($"{each}")}</code>").ToList();
+        if (unaccepted.Count == 0) return "";
+        return $"If this is intended, add {Rehearsal.FormatList(unaccepted)} to the file of <code>--accept</code>.";
     }
 
     private string Links(string name) => Link($"{name}.html", "Every event") + Link($"{name}.yaml", "Scenario");

@@ -6,10 +6,10 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal)
 {
-    private const int Rows = 24;
+    private const int ScreenRows = 24;
     private const int Columns = LineWrapping.DefaultColumns;
-    private const int MostFixes = 3;
-    private const int MostNameColumns = 24;
+    private const int MaxFixes = 3;
+    private const int MaxNameColumns = 24;
 
     private readonly Rehearsal _rehearsal = report.Rehearsal;
 
@@ -24,25 +24,25 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
     public void Write()
     {
-        var verdict = Fit($"{report.Verdict} {report.Proviso}".TrimEnd(), rows: 2);
+        var verdict = Truncate($"{report.Verdict} {report.AssumptionCaveat}".TrimEnd(), rows: 2);
         string[] head =
         [
-            report.Passes ? terminal.Good(verdict) : terminal.Bad(verdict),
-            Fit($"{_rehearsal.Name}: {_rehearsal.Size}", rows: 2),
+            report.Passes ? terminal.ColorSuccess(verdict) : terminal.ColorFailure(verdict),
+            Truncate($"{_rehearsal.Name}: {_rehearsal.SizeText}", rows: 2),
             Rehearsal.Caveat,
             "",
             "Worst downtime of each service",
         ];
-        string[] tail = [Fit($"Random faults: {_rehearsal.Swarm.Summary}", rows: 1), .. Fixes()];
-        var room = Rows - head.Concat(tail).Sum(line => LineWrapping.Height(line, Columns));
-        foreach (var line in head.Concat(Services(room)).Concat(tail)) terminal.Output.WriteLine(line);
+        string[] tail = [Truncate($"Random faults: {_rehearsal.Swarm.Summary}", rows: 1), .. FixLines()];
+        var availableRows = ScreenRows - head.Concat(tail).Sum(line => LineWrapping.CountRows(line, Columns));
+        foreach (var line in head.Concat(ServiceLines(availableRows)).Concat(tail)) terminal.Output.WriteLine(line);
     }
 
     /// <summary>Drops words from the end of a line until it wraps to at most the given number of rows.</summary>
-    private static string Fit(string line, int rows)
+    private static string Truncate(string line, int rows)
     {
         var fitted = line;
-        while (LineWrapping.Height(fitted, Columns) > rows)
+        while (LineWrapping.CountRows(fitted, Columns) > rows)
         {
             // If no space follows the line's indentation or number, drop a single character instead of a word.
             const int PrefixLength = 8;
@@ -55,48 +55,49 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     }
 
     /// <summary>One row for each service, worst first. The last row counts those for which there is no room.</summary>
-    private IEnumerable<string> Services(int room)
+    private IEnumerable<string> ServiceLines(int availableRows)
     {
         var worst = _rehearsal.Cluster.Services.Except(report.Auxiliary)
             .SelectMany(service => WorstFirst(report.Rows[service]).Take(1));
         var rows = WorstFirst(worst).ToList();
-        var shown = rows.Count <= room ? rows : rows[..(room - 1)];
-        var width = Math.Min(MostNameColumns, shown.Select(row => row.Service.Id.Length).DefaultIfEmpty().Max());
+        var shown = rows.Count <= availableRows ? rows : rows[..(availableRows - 1)];
+        var width = Math.Min(MaxNameColumns, shown.Select(row => row.Service.Id.Length).DefaultIfEmpty().Max());
         foreach (var row in shown)
         {
-            var line = Fit($"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{When(row)}", rows: 1);
-            yield return report.Fails(row) ? terminal.Bad(line) : line;
+            var line =
+                Truncate($"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{FaultSuffix(row)}", rows: 1);
+            yield return report.Fails(row) ? terminal.ColorFailure(line) : line;
         }
 
         var hidden = rows[shown.Count..];
         if (hidden.Count > 0)
-            yield return $"  and {Words.Count(hidden.Count, "more service")}, {hidden.Count(report.Fails)} failing";
+            yield return $"  and {HumanFormat.Count(hidden.Count, "more service")}, {hidden.Count(report.Fails)} failing";
     }
 
     private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) => rows
         .OrderByDescending(report.Fails)
-        .ThenByDescending(row => row.HasTrouble)
+        .ThenByDescending(row => row.HasFailed)
         .ThenByDescending(row => row.WorstOutage?.Broken is not null)
-        .ThenByDescending(row => row.Lost > 0)
-        .ThenByDescending(row => row.Lost > 0 ? TimeSpan.Zero : row.Worst);
+        .ThenByDescending(row => row.UnrecoveredRuns > 0)
+        .ThenByDescending(row => row.UnrecoveredRuns > 0 ? TimeSpan.Zero : row.WorstDowntime);
 
-    private static string When(RehearsalRow row) => row.WorstOutage is null ? "" : $" when {row.Title}";
+    private static string FaultSuffix(RehearsalRow row) => row.WorstOutage is null ? "" : $" when {row.Title}";
 
     /// <summary>
     /// Lists the most important fixes. The doctor's remedies appear only if the rehearsal has none, because the doctor
     /// often reports problems that a tried change also solves.
     /// </summary>
-    private IEnumerable<string> Fixes()
+    private IEnumerable<string> FixLines()
     {
         var fixes = TriedFixes();
         if (fixes.Count == 0) fixes = DoctorFixes();
         if (fixes.Count == 0) yield break;
         yield return "";
-        yield return fixes.Count > MostFixes ? $"Fix first ({MostFixes} of {fixes.Count})" : "Fix first";
-        foreach (var (place, fix) in fixes.Take(MostFixes).Index())
+        yield return fixes.Count > MaxFixes ? $"Fix first ({MaxFixes} of {fixes.Count})" : "Fix first";
+        foreach (var (place, fix) in fixes.Take(MaxFixes).Index())
         {
-            yield return Fit($"{place + 1}. {Advice.Describe(fix.Change, rejected: [])}", rows: 2);
-            yield return Fit($"   {fix.Effect}", rows: 2);
+            yield return Truncate($"{place + 1}. {Advice.Describe(fix.Change, rejected: [])}", rows: 2);
+            yield return Truncate($"   {fix.Effect}", rows: 2);
         }
     }
 
@@ -106,42 +107,44 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     private List<RankedFix> TriedFixes()
     {
         var chosen = new List<RankedFix>();
-        foreach (var fix in OfRows().Concat(OfRandomFaults()).OrderBy(each => each.Harm))
+        foreach (var fix in FixesForRows().Concat(FixesForRandomFaults()).OrderBy(each => each.Harm))
             if (!fix.Parts.All(part => chosen.Exists(each => each.Parts.Contains(part))))
                 chosen.Add(fix);
         return chosen;
     }
 
     /// <summary>Among changes that prevent the same harm, the one that helps in most rows comes first.</summary>
-    private IEnumerable<RankedFix> OfRows() =>
+    private IEnumerable<RankedFix> FixesForRows() =>
         from advice in _rehearsal.Advice
         where advice.Change is not null && !report.IsAccepted(advice.Before)
-        group advice by advice.Change ?? "" into same
-        orderby same.Count() descending
-        let worst = same.OrderBy(each => HarmOf(each.Before))
+        group advice by advice.Change ?? "" into sameChange
+        orderby sameChange.Count() descending
+        let worst = sameChange.OrderBy(each => HarmOf(each.Before))
             .ThenBy(each => report.Auxiliary.Contains(each.Before.Service)).First()
-        select new RankedFix(same.Key, EffectOf(worst), HarmOf(worst.Before), worst.Fixes);
+        select new RankedFix(sameChange.Key, EffectOf(worst), HarmOf(worst.Before), worst.Fixes);
 
-    private IEnumerable<RankedFix> OfRandomFaults() =>
+    private IEnumerable<RankedFix> FixesForRandomFaults() =>
         from failure in _rehearsal.Swarm.Failures
         where failure.Change != "" && !report.IsAccepted(failure)
         let harm = failure.Service is null ? Harm.DataLoss : Harm.OutageAfterRandomFaults
-        select new RankedFix(failure.Change, $"Without it, after random faults: {failure.What}.", harm, failure.Fixes);
+        select new RankedFix(
+            failure.Change, $"Without it, after random faults: {failure.Description}.", harm, failure.Fixes);
 
     private List<RankedFix> DoctorFixes() =>
     [
-        .. from found in _rehearsal.Doctor
+        .. from found in _rehearsal.DoctorFindings
            let finding = found.Finding
            where finding.Cure != ""
            orderby finding.IsError descending
-           group finding by finding.Cure into same
-           select new RankedFix(same.Key, $"'ocf doctor' finds: {same.First().Problem}.", Harm.Slowness, Parts: []),
+           group finding by finding.Cure into sameChange
+           select new RankedFix(
+               sameChange.Key, $"'ocf doctor' finds: {sameChange.First().Problem}.", Harm.Slowness, Parts: []),
     ];
 
     private static Harm HarmOf(RehearsalRow row)
     {
         if (row.WorstOutage?.Broken is not null) return Harm.DataLoss;
-        return row.HasTrouble ? Harm.Outage : Harm.Slowness;
+        return row.HasFailed ? Harm.Outage : Harm.Slowness;
     }
 
     private static string EffectOf(Advice advice)

@@ -16,17 +16,17 @@ internal static class RehearsalTables
         var name = report.Rehearsal.Name;
         var suites = report.Rows
             .Select(rows => new JUnitSuite(
-                $"{name}.{rows.Key.Id}", File: "", TimeSpan.Zero, [.. rows.Select(row => Case(row, report))]))
+                $"{name}.{rows.Key.Id}", File: "", TimeSpan.Zero, [.. rows.Select(row => ToTestCase(row, report))]))
             .Append(new JUnitSuite($"{name}.{RehearsalSwarm.Name}", File: "", TimeSpan.Zero, [.. RandomCases(report)]));
         JUnitDocument.Write(suites, TimeSpan.Zero, stream);
     }
 
     public static void WriteCsv(RehearsalReport report, Stream stream) =>
-        CsvTable.Write(Header, report.Rehearsal.Rows.Select(row => Row(row, report)), stream);
+        CsvTable.Write(Header, report.Rehearsal.Rows.Select(row => ToCsvRow(row, report)), stream);
 
-    private static JUnitCase Case(RehearsalRow row, RehearsalReport report)
+    private static JUnitCase ToTestCase(RehearsalRow row, RehearsalReport report)
     {
-        if (!row.HasTrouble) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
+        if (!row.HasFailed) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
         return new JUnitCase(
             row.Fault.Name, report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped, OutcomeOf(row),
             $"{row.Title}: {report.ResultOf(row)}", row.Why);
@@ -39,21 +39,22 @@ internal static class RehearsalTables
         foreach (var failure in failures)
             yield return new JUnitCase(
                 failure.Name, report.IsAccepted(failure) ? JUnitResult.Skipped : JUnitResult.Failure,
-                RehearsalSwarm.Name, $"{failure.What} ({failure.Share})", failure.Remedy);
+                RehearsalSwarm.Name, $"{failure.Description} ({failure.RunCountText})", failure.Remedy);
     }
 
-    private static string[] Row(RehearsalRow row, RehearsalReport report)
+    private static string[] ToCsvRow(RehearsalRow row, RehearsalReport report)
     {
         // A service that never came back has no downtime that could be measured.
-        var hasDowntime = row.Lost < row.Runs;
+        var hasDowntime = row.UnrecoveredRuns < row.Runs;
         return
         [
             row.Service.Id, row.Fault.Name, OutcomeOf(row), report.IsAccepted(row) ? "true" : "false", Cell(row.Runs),
-            Cell(row.Lost), hasDowntime ? JUnitDocument.Seconds(row.Median) : "",
-            hasDowntime && row.Lost == 0 ? JUnitDocument.Seconds(row.Worst) : "",
+            Cell(row.UnrecoveredRuns), hasDowntime ? JUnitDocument.Seconds(row.MedianDowntime) : "",
+            hasDowntime && row.UnrecoveredRuns == 0 ? JUnitDocument.Seconds(row.WorstDowntime) : "",
             row.WorstOutage is { } worst ? Cell(worst.Seed) : "",
         ];
     }
 
-    private static string OutcomeOf(RehearsalRow row) => FailureLine.Of(row).FirstOrDefault()?.Outcome ?? "recovers";
+    private static string OutcomeOf(RehearsalRow row) =>
+        FailureLine.FromRow(row).FirstOrDefault()?.Outcome ?? "recovers";
 }

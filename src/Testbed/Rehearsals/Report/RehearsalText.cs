@@ -6,14 +6,15 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
 {
-    public const string DetailsRule = "--- Details ---";
+    public const string DetailsSeparator = "--- Details ---";
 
     /// <summary>The minimum width of the titles. With the three columns of figures, a row fits 80 columns.</summary>
     private const int TitleWidth = 47;
 
     /// <summary>The width of a column of times: that of the longest time and a space, but at least 8.</summary>
-    private readonly int _timeWidth = report.Rehearsal.Rows.Where(row => row.IsGood)
-        .SelectMany(row => new[] { row.Median, row.Worst }).Select(time => Rehearsal.Time(time).Length + 1)
+    private readonly int _timeWidth = report.Rehearsal.Rows.Where(row => row.RecoversSafely)
+        .SelectMany(row => new[] { row.MedianDowntime, row.WorstDowntime })
+        .Select(time => Rehearsal.FormatTime(time).Length + 1)
         .Append(8).Max();
 
     /// <param name="folder">Where the results are; null if none were written.</param>
@@ -22,9 +23,9 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         var output = terminal.Output;
         var rehearsal = report.Rehearsal;
         var sections = new ReportSections(report);
-        var verdict = report.Passes ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict);
+        var verdict = report.Passes ? terminal.ColorSuccess(report.Verdict) : terminal.ColorFailure(report.Verdict);
         new RehearsalSummary(report, terminal).Write();
-        output.WriteLine($"\n{DetailsRule}");
+        output.WriteLine($"\n{DetailsSeparator}");
         foreach (var service in rehearsal.Cluster.Services.Except(report.Auxiliary)) Write(service);
         if (report.Auxiliary.Count > 0) output.WriteLine("\nAuxiliary resources");
         foreach (var service in report.Auxiliary) Write(service);
@@ -35,7 +36,7 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         if (!report.Passes)
             output.WriteLine("If a failure is intended, save its line from '-o failures' for '--accept FILE'.");
         if (folder is not null)
-            output.WriteLine($"Each fault with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");
+            output.WriteLine($"Each fault with its timeline: {Path.Combine(folder, RehearsalFolder.IndexFile)}");
         else if (!report.Passes)
             output.WriteLine("With '--results DIR' each fault comes with its scenario and its timeline.");
     }
@@ -45,8 +46,9 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         var heading = $"{service.Id} is down when";
         var rows = report.Rows[service];
         var width = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
-        terminal.Output.WriteUnwrapped($"\n{heading.PadRight(width)} {Columns("median", "worst", "times")}");
-        foreach (var row in rows) terminal.Output.WriteUnwrapped($"  {row.Title.PadRight(width - 2)} {Figures(row)}");
+        terminal.Output.WriteUnwrapped($"\n{heading.PadRight(width)} {FormatColumns("median", "worst", "times")}");
+        foreach (var row in rows)
+            terminal.Output.WriteUnwrapped($"  {row.Title.PadRight(width - 2)} {FormatFigures(row)}");
     }
 
     private void Write(ReportSection section)
@@ -57,20 +59,21 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
 
     private void Write(ReportItem item, bool isBad)
     {
-        terminal.Output.WriteLine($"- {(isBad ? terminal.Bad(item.Head) : item.Head)}");
+        terminal.Output.WriteLine($"- {(isBad ? terminal.ColorFailure(item.Head) : item.Head)}");
         foreach (var line in item.Lines) terminal.Output.WriteLine($"  {line}");
-        if (item.Whose is { } whose) terminal.Output.WriteLine($"  {whose.Sentence}");
+        if (item.Attribution is { } attribution) terminal.Output.WriteLine($"  {attribution.Sentence}");
         if (item.Commands.Count > 0) terminal.Output.WriteLine($"  {ReportItem.CommandsTitle}");
         foreach (var command in item.Commands) terminal.Output.WriteUnwrapped($"    {command}");
     }
 
-    private string Figures(RehearsalRow row)
+    private string FormatFigures(RehearsalRow row)
     {
-        if (report.Fails(row)) return terminal.Bad(row.Trouble);
-        if (row.HasTrouble) return terminal.Dim(report.ResultOf(row));
-        return Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis));
+        if (report.Fails(row)) return terminal.ColorFailure(row.FailureText);
+        if (row.HasFailed) return terminal.Dim(report.ResultOf(row));
+        return FormatColumns(Rehearsal.FormatTime(row.MedianDowntime), Rehearsal.FormatTime(row.WorstDowntime),
+            Rehearsal.NameOf(row.Basis));
     }
 
-    private string Columns(string median, string worst, string basis) =>
+    private string FormatColumns(string median, string worst, string basis) =>
         $"{median.PadLeft(_timeWidth)} {worst.PadLeft(_timeWidth)}  {basis}";
 }

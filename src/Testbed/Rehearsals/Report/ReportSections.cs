@@ -14,7 +14,7 @@ internal sealed record ReportItem(string Head, params string[] Lines)
     /// </summary>
     public const string CommandsTitle = "In Pacemaker:";
 
-    public Attribution? Whose { get; init; }
+    public Attribution? Attribution { get; init; }
 
     public IReadOnlyList<string> Commands { get; init; } = [];
 }
@@ -26,36 +26,38 @@ internal sealed class ReportSections(RehearsalReport report)
 
     public ReportSection[] Import =>
     [
-        new("What the import had to assume", Fold(_rehearsal.Source.Remarks.Where(each => each.IsAssumption))),
-        new("What the import left out or changed", Fold(_rehearsal.Source.Remarks.Where(each => !each.IsAssumption))),
+        new("What the import had to assume", GroupRemarks(_rehearsal.Source.Remarks.Where(each => each.IsAssumption))),
+        new("What the import left out or changed",
+            GroupRemarks(_rehearsal.Source.Remarks.Where(each => !each.IsAssumption))),
     ];
 
     public ReportSection[] Findings =>
     [
         SectionOf("What to fix", report.Fails),
-        SectionOf("What to make faster", row => row.IsGood && !report.Fails(row)),
-        new("What 'ocf doctor' finds", [.. _rehearsal.Doctor.Select(ItemOf)]),
-        new("What is accepted", [.. report.Accepted.All.Except(report.Unused).Select(ItemOf)]),
-        new("What is accepted, but did not occur", [.. report.Unused.Select(ItemOf)]),
+        SectionOf("What to make faster", row => row.RecoversSafely && !report.Fails(row)),
+        new("What 'ocf doctor' finds", [.. _rehearsal.DoctorFindings.Select(ItemOf)]),
+        new("What is accepted", [.. report.Accepted.All.Except(report.UnusedAcceptances).Select(ItemOf)]),
+        new("What is accepted, but did not occur", [.. report.UnusedAcceptances.Select(ItemOf)]),
     ];
 
     public ReportSection[] Notes =>
     [
         new("Where the times come from (a row is marked by the least reliable one)",
         [
-            .. from same in _rehearsal.Times.GroupBy(each => each.Basis)
-               orderby same.Key descending
-               let alike = same.GroupBy(each => each.Times, each => each.Subject)
-               select new ReportItem(Explain(same.Key), [.. alike.Select(all => $"{Rehearsal.List(all)}: {all.Key}")]),
+            .. from similar in _rehearsal.Times.GroupBy(each => each.Basis)
+               orderby similar.Key descending
+               let subjectsByTimes = similar.GroupBy(each => each.Times, each => each.Subject)
+               select new ReportItem(Explain(similar.Key),
+                   [.. subjectsByTimes.Select(items => $"{Rehearsal.FormatList(items)}: {items.Key}")]),
         ]),
         new("What is assumed", [.. _rehearsal.Assumed.Select(each => new ReportItem(each))]),
     ];
 
     public ReportItem ItemOf(SwarmFailure failure) => report.IsAccepted(failure)
-        ? new($"{failure.What} ({failure.Share}; accepted)")
-        : new($"{failure.What} ({failure.Share})", failure.Remedy)
+        ? new($"{failure.Description} ({failure.RunCountText}; accepted)")
+        : new($"{failure.Description} ({failure.RunCountText})", failure.Remedy)
         {
-            Whose = failure.Whose, Commands = failure.Commands,
+            Attribution = failure.Attribution, Commands = failure.Commands,
         };
 
     private static ReportItem ItemOf(Acceptance accepted) => new(
@@ -64,22 +66,22 @@ internal sealed class ReportSections(RehearsalReport report)
     private static ReportItem ItemOf(DoctorFinding found)
     {
         var (file, line, _, _, isError, problem, remedy) = found.Finding;
-        var title = $"{(isError ? "error" : "warning")}: {problem} ({PlaceOf(file, line)})";
+        var title = $"{(isError ? "error" : "warning")}: {problem} ({FormatLocation(file, line)})";
         return new(title, remedy == "" ? [] : [$"Fix: {remedy}"])
         {
-            Whose = found.Whose, Commands = found.Commands,
+            Attribution = found.Whose, Commands = found.Commands,
         };
     }
 
     /// <summary>
     /// Combines remarks into one item if they have the same reason, which is the text after their colon.
     /// </summary>
-    private static ReportItem[] Fold(IEnumerable<ImportRemark> remarks) =>
+    private static ReportItem[] GroupRemarks(IEnumerable<ImportRemark> remarks) =>
     [
         .. from remark in remarks
            let isCosmetic = remark.Impact == ImportImpact.Cosmetic
-           group remark by (remark.Impact, isCosmetic ? "" : remark.What.Split(": ", 2)[^1]) into same
-           select new ReportItem($"{Rehearsal.Word(same.Key.Impact)}: " + DescribeRemarks([.. same])),
+           group remark by (remark.Impact, isCosmetic ? "" : remark.What.Split(": ", 2)[^1]) into similar
+           select new ReportItem($"{Rehearsal.NameOf(similar.Key.Impact)}: " + DescribeRemarks([.. similar])),
     ];
 
     /// <summary>Quotes the first of several similar remarks. Cosmetic remarks are only counted.</summary>
@@ -87,15 +89,17 @@ internal sealed class ReportSections(RehearsalReport report)
     {
         var first = remarks[0];
         if (first.Impact == ImportImpact.Cosmetic)
-            return $"{Words.Count(remarks.Count, "setting")}, which 'ocf import' lists";
-        var more = remarks.Skip(1).Select(each => $"{each.Line}").ToList();
-        var ending = more is [] ? ")" : $"; {more.Count} more like it, in line {Rehearsal.List(more)})";
-        return $"{first.What} ({PlaceOf(first.File, first.Line)}" + ending;
+            return $"{HumanFormat.Count(remarks.Count, "setting")}, which 'ocf import' lists";
+        var otherLines = remarks.Skip(1).Select(each => $"{each.Line}").ToList();
+        var ending =
+            otherLines is [] ? ")" : $"; {otherLines.Count} more like it, in line {Rehearsal.FormatList(otherLines)})";
+        return $"{first.What} ({FormatLocation(first.File, first.Line)}" + ending;
     }
 
-    private static string PlaceOf(string file, int line) => Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
+    private static string FormatLocation(string file, int line) =>
+        Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
 
-    private static string Explain(TimeBasis basis) => Rehearsal.Word(basis) + basis switch
+    private static string Explain(TimeBasis basis) => Rehearsal.NameOf(basis) + basis switch
     {
         TimeBasis.Measured => ", in your cluster:",
         TimeBasis.Lab => ", with Debian's agents, no data and emulated devices; yours may be much slower:",
@@ -106,26 +110,26 @@ internal sealed class ReportSections(RehearsalReport report)
     /// Builds a section from the advice for the matching rows. Rows with the same cause and remedy share one item, and
     /// auxiliary services come last.
     /// </summary>
-    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> concerns) => new(title,
+    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> includesRow) => new(title,
     [
         .. from advice in _rehearsal.Advice
-           where concerns(advice.Before)
+           where includesRow(advice.Before)
            orderby report.Auxiliary.Contains(advice.Before.Service), advice.Before.Service.Index
-           group advice by (advice.Before.Why, advice.Remedy, advice.Whose) into same
-           let effects = same.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
+           group advice by (advice.Before.Why, advice.Remedy, advice.Whose) into similar
+           let effects = similar.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
            select new ReportItem(
-               $"{Rehearsal.List(same.Select(each => each.Before.Service.Id))}: {same.Key.Why}",
-               [same.Key.Remedy, .. effects.Select(Effect)])
+               $"{Rehearsal.FormatList(similar.Select(each => each.Before.Service.Id))}: {similar.Key.Why}",
+               [similar.Key.Remedy, .. effects.Select(DescribeEffect)])
            {
-               Whose = same.Key.Whose,
-               Commands = [.. same.Select(each => each.Commands).Distinct().SelectMany(all => all)],
+               Attribution = similar.Key.Whose,
+               Commands = [.. similar.Select(each => each.Commands).Distinct().SelectMany(items => items)],
            },
     ]);
 
     /// <summary>Describes the effect of a change on the service that fares worst.</summary>
-    private static string Effect(IGrouping<string, Advice> same)
+    private static string DescribeEffect(IGrouping<string, Advice> similar)
     {
-        var worst = same.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.Worst)).Last();
+        var worst = similar.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.WorstDowntime)).Last();
         return worst.After is { } after
             ? $"Tried when {worst.Before.Title}: {worst.Before.Result} before, {after.Result} after (at worst)."
             : $"When {worst.Before.Title}: {worst.Before.Result}.";

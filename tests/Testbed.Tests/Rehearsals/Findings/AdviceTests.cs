@@ -79,7 +79,8 @@ public sealed class AdviceTests
         tools.Save("corosync.conf", LiveClaimTests.Corosync(Text, ""));
         var origin = FixCommandsTests.OriginOf(tools.Cib);
         var commands = Assert.Single(
-            fixes.Select(fix => string.Join('\n', new FixCommands(origin).Of([fix]))), each => each.Contains(command));
+            fixes.Select(fix => string.Join('\n', new FixCommands(origin).Translate([fix]))),
+            each => each.Contains(command));
         Assert.Contains(result, tools.Run($"{Pcs}{{\n{commands}\n}} 2>&1; cat corosync.conf cib.xml"));
     }
 

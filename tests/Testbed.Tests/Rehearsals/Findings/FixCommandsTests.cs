@@ -58,18 +58,18 @@ public sealed class FixCommandsTests
     public void A_name_stays_one_word(string name, string expected)
     {
         var script = new PacemakerScript(OriginOf(XmlOf(Pair)));
-        script.Clear(name);
+        script.ClearBans(name);
         Assert.Equal(expected, string.Concat(script.Lines));
     }
 
     private static void Check(string more, Fix fix, string pcs, string crm)
     {
-        Assert.EndsWith(pcs, string.Join('\n', new FixCommands(OriginOf(XmlOf(Pair + more))).Of([fix])));
-        Assert.EndsWith(crm, string.Join('\n', new FixCommands(OriginOf(Pair + more)).Of([fix])));
+        Assert.EndsWith(pcs, string.Join('\n', new FixCommands(OriginOf(XmlOf(Pair + more))).Translate([fix])));
+        Assert.EndsWith(crm, string.Join('\n', new FixCommands(OriginOf(Pair + more)).Translate([fix])));
     }
 
-    private static string XmlOf(string text) => CibFile.Among([("cib", text)]).Xml;
+    private static string XmlOf(string text) => CibFile.SelectFrom([("cib", text)]).Xml;
 
     internal static PacemakerOrigin OriginOf(string text) =>
-        new(CibFile.Among([("cib", text)]), null, ImportedCluster.Read(("cib", XmlOf(text)), null));
+        new(CibFile.SelectFrom([("cib", text)]), null, ImportedCluster.Read(("cib", XmlOf(text)), null));
 }

@@ -1,0 +1,208 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A multiplexed connection to the node. It carries either all locks of a <see cref="ClusterLocks"/>, so that one lock
+/// can name another as its parent, or several candidates of elections. To save thread switches, a requesting thread may
+/// borrow the socket's reader and read its own answer ("in place"). The connection closes after a second without use.
+/// </summary>
+internal sealed class LockConnection
+{
+    /// <summary>
+    /// The limit of open calls for reading in place. A client with more may be sending a burst, which must not block
+    /// for each answer.
+    /// </summary>
+    private const int MaxOpenInPlace = 4;
+
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly Connection _connection;
+    private readonly Dictionary<ulong, LockCall> _calls = [];
+
+    // Held from numbering a call until it is written, because the node accepts calls only in ascending order.
+    private readonly SemaphoreSlim _writeLock = new(1);
+    private ulong _lastCallNumber;
+    private bool _wasRecentlyUsed = true;
+    private volatile bool _isClosed;
+
+    // The call whose thread has borrowed the reader, and so may be running the receive loop.
+    private volatile LockCall? _inPlaceCall;
+
+    public LockConnection(Connection connection)
+    {
+        _connection = connection;
+        _ = RunReceiveLoopAsync(ReadAsync());
+        _ = CloseWhenIdleAsync();
+    }
+
+    public bool IsClosed => _isClosed;
+
+    public Connection Connection => _connection;
+
+    /// <summary>The error message if the connection was ended because its node is frozen; otherwise null.</summary>
+    public string? FrozenError => _connection.IsFrozen ? _connection.WhyUnanswered : null;
+
+    /// <summary>Marks the connection as used, so that it stays open for a request that follows.</summary>
+    /// <returns>False if it is closed.</returns>
+    public bool TryKeepOpen()
+    {
+        lock (_calls)
+        {
+            _wasRecentlyUsed = !_isClosed;
+            return _wasRecentlyUsed;
+        }
+    }
+
+    /// <summary>Sends a request.</summary>
+    /// <param name="request">The request to send.</param>
+    /// <param name="listener">
+    /// Receives each answer in order, and null if the connection ends. It must not block.
+    /// </param>
+    public async ValueTask<LockCall> AskAsync(ClientRequest request, Action<ClientTold?>? listener = null)
+    {
+        await _writeLock.WaitAsync().ConfigureAwait(false);
+        var call = new LockCall(++_lastCallNumber, listener) { IsUnknownToOlderNodes = request is Groups.HoldPermit };
+        bool isOpen;
+        lock (_calls) isOpen = !_isClosed && _calls.TryAdd(call.Number, call);
+        // Borrow the reader before the write, or the answer could wake another thread first.
+        var reader = isOpen ? TryBorrowReader(call) : null;
+        var written = SendAsync();
+        if (reader is not null)
+        {
+            reader.ReadOrReturn();
+            _inPlaceCall = null;
+        }
+
+        await written.ConfigureAwait(false);
+        return call;
+
+        async ValueTask SendAsync()
+        {
+            try
+            {
+                if (isOpen) await WriteAsync(request, call.Number).ConfigureAwait(false);
+                else call.Abort();
+            }
+            finally
+            {
+                _writeLock.Release();
+            }
+        }
+    }
+
+    /// <summary>Ends a call, so that it gets no more answers.</summary>
+    public async ValueTask EndCallAsync(ulong call)
+    {
+        await _writeLock.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            // Write before removing the call, which keeps the connection open. Closing it would count as the client's
+            // death.
+            await WriteAsync(request: null, call).ConfigureAwait(false);
+            TryKeepOpen(); // Keep the connection open for the request that confirms the end.
+            lock (_calls) _calls.Remove(call);
+        }
+        finally
+        {
+            _writeLock.Release();
+        }
+    }
+
+    /// <summary>
+    /// Borrows the reader for a call if possible. Only the thread that holds the write semaphore calls this.
+    /// </summary>
+    private ReaderLoan? TryBorrowReader(LockCall call)
+    {
+        lock (_calls)
+            if (_inPlaceCall is not null || _calls.Count > MaxOpenInPlace)
+                return null;
+        if (_connection.Reader is not { } reader || !reader.TryBorrow()) return null;
+        _inPlaceCall = call;
+        return reader;
+    }
+
+    private async ValueTask WriteAsync(ClientRequest? request, ulong call)
+    {
+        try
+        {
+            await _connection.SendAsync(request, cancellation: default, call).ConfigureAwait(false);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The connection has ended. The receive loop aborts all open calls.
+        }
+    }
+
+    private async Task<ClientTold?> ReadAsync()
+    {
+        try
+        {
+            return await _connection.ReadAnyAsync(default).ConfigureAwait(false);
+        }
+        catch (ObjectDisposedException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The receive loop. Dispatches each answer to its call, and aborts all calls at the end.</summary>
+    /// <param name="nextRead">The read of the next answer, which has already been started.</param>
+    private async Task RunReceiveLoopAsync(Task<ClientTold?> nextRead)
+    {
+        while (await nextRead.ConfigureAwait(false) is { } response)
+        {
+            LockCall? call;
+            // Call zero means that an older node could not decode a request. Blame the first call that it cannot know.
+            if (response.Call == 0)
+                lock (_calls)
+                    response =
+                        response with { Call = _calls.FirstOrDefault(each => each.Value.IsUnknownToOlderNodes).Key };
+            lock (_calls)
+                if (_calls.TryGetValue(response.Call, out call) && response.IsLast)
+                    _calls.Remove(response.Call);
+            var isFirst = call?.Receive(response) == true;
+            nextRead = ReadAsync();
+            if (call is null || !isFirst) continue;
+            // Never run another call's continuation on a thread that reads in place, which may hold a monitor or be
+            // awaited by that continuation.
+            if (nextRead.IsCompleted || (_inPlaceCall is { } inPlaceCall && inPlaceCall != call))
+            {
+                _ = Task.Run(() => call.Complete(response));
+                continue;
+            }
+
+            // Run the client's continuation on this thread, which saves a switch. It may block, so hand off the
+            // listening first.
+            nextRead.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => _ = RunReceiveLoopAsync(nextRead));
+            call.Complete(response);
+            return;
+        }
+
+        lock (_calls)
+        {
+            _isClosed = true;
+            foreach (var call in _calls.Values) call.Abort();
+            _calls.Clear();
+        }
+
+        _connection.Dispose();
+    }
+
+    private async Task CloseWhenIdleAsync()
+    {
+        while (!_isClosed)
+        {
+            await ClientEnvironment.DelayAsync(IdleTimeout).ConfigureAwait(false);
+            lock (_calls)
+            {
+                var isIdle = _calls.Count == 0 && !_wasRecentlyUsed;
+                if (isIdle) _isClosed = true;
+                _wasRecentlyUsed = false;
+            }
+        }
+
+        _connection.Dispose();
+    }
+}

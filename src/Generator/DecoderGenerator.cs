@@ -1,0 +1,75 @@
+namespace Ocf.Generator;
+
+/// <summary>
+/// Generates the method that decodes a declared type. Fields may come in any order. If a field occurs twice the last
+/// one wins, and unknown fields are skipped.
+/// </summary>
+internal static class DecoderGenerator
+{
+    public static void Add(Code code, Declaration type)
+    {
+        code.Line($"public static {type.Name} Decode(ref global::Ocf.Kernel.WireReader reader)").Line("{");
+        foreach (var field in type.Fields) AddLocal(code, field);
+        code.Line("for (uint key; (key = reader.Key()) != 0;)").Line("{").Line("switch (key)").Line("{");
+        foreach (var field in type.Fields) AddCases(code, field);
+        code.Line("default:").Line("{").Line("reader.Skip(key);").Line("break;").Line("}");
+        code.Line("}").Line("}").Line();
+        // After the loop, the generated code completes the absent fields, and fails if a required one is missing.
+        foreach (var field in type.Fields)
+            if (field.Cardinality == Count.One && field.Form.StartsAsNull && !field.Form.IsRequired)
+                code.Line($"var {field.LocalName}Whole = {field.Form.GetValueExpression(field.LocalName)};");
+        foreach (var field in type.Fields)
+            if (field.Cardinality == Count.One && field.Form.IsRequired)
+                code.Line($"if ({field.LocalName} is null) reader.Fail();");
+        code.Line("if (reader.Failed) return default!;");
+        code.Line($"var made = new {type.Name}({string.Join(", ", type.Fields.Select(ArgumentOf))});");
+        if (type.HasWellFormedCheck) code.Line("if (!made.IsWellFormed()) reader.Fail();");
+        code.Line("return made;").Line("}");
+    }
+
+    private static void AddLocal(Code code, Field field)
+    {
+        var type = field.Form.Type;
+        var initialValue = field.Default ?? (type == "string" ? "\"\"" : "default");
+        code.Line((field.Cardinality, field.Form.StartsAsNull) switch
+        {
+            (Count.List, _) => $"{type}[]? {field.LocalName} = null; var {field.LocalName}Count = 0;",
+            (Count.Optional, _) or (_, true) => $"{type}? {field.LocalName} = null;",
+            _ => $"{type} {field.LocalName} = {initialValue};",
+        });
+    }
+
+    private static void AddCases(Code code, Field field)
+    {
+        if (field.Cardinality != Count.List)
+        {
+            AddCase(code, field.Key, $"{field.LocalName} = {field.Form.ReadExpression};");
+            return;
+        }
+
+        var ensureCapacity =
+            $"if (reader.MakeRoom(ref {field.LocalName}, key, {field.Max}, {(field.IsPackedList ? "true" : "false")}))";
+        var readElement = $"{field.LocalName}[{field.LocalName}Count++] = {field.Form.ReadExpression};";
+        // As in protobuf, a list of numbers is accepted both packed and with one field for each element.
+        if (field.IsPackedList)
+            AddCase(code, field.Key, ensureCapacity, "{", "var rest = reader.Enter();",
+                $"while (!reader.IsAtEnd) {readElement}",
+                "reader.Leave(rest);", "}");
+        AddCase(code, field.KeyOf(field.Form.WireType), ensureCapacity, "{", readElement, "}");
+    }
+
+    private static void AddCase(Code code, string key, params string[] lines)
+    {
+        code.Line($"case {key}:").Line("{");
+        foreach (var line in lines) code.Line(line);
+        code.Line("break;").Line("}");
+    }
+
+    private static string ArgumentOf(Field field) => (field.Cardinality, field.Form) switch
+    {
+        (Count.List, _) => $"{field.LocalName} ?? []",
+        (Count.One, { StartsAsNull: true, IsRequired: false }) => $"{field.LocalName}Whole",
+        (Count.One, { IsRequired: true }) => $"{field.LocalName}!",
+        _ => field.LocalName,
+    };
+}

@@ -1,0 +1,48 @@
+namespace Ocf.Generator;
+
+/// <summary>Writes the method that encodes a declared type: its fields in the order of their numbers.</summary>
+internal static class EncoderGenerator
+{
+    public static void Add(Code code, Declaration type)
+    {
+        var overrideModifier = type.Tag is null ? "" : "override ";
+        code.Line($"public {overrideModifier}void Encode(global::Ocf.Kernel.WireWriter writer)").Line("{");
+        if (type.Tag is not null && type.Since > 1)
+            code.Line($"global::Ocf.Kernel.Invariant.That(writer.Level >= {type.Since});");
+        foreach (var field in type.Fields)
+        {
+            // A field that is as old as its type needs no check of the protocol level.
+            if (field.Since > type.Since) code.Line($"if (writer.Level >= {field.Since})").Line("{");
+            Add(code, field, $"this.{field.Name}");
+            if (field.Since > type.Since) code.Line("}");
+        }
+
+        code.Line("}");
+    }
+
+    private static void Add(Code code, Field field, string value)
+    {
+        switch (field.Cardinality)
+        {
+            case Count.List when field.Form is NumberForm number:
+                code.Line("{").Line($"var list = writer.Begin({field.Key});")
+                    .Line(
+                        $"for (var i = 0; i < {value}.Count; i++) writer.UInt({number.GetUnsignedExpression($"{value}[i]")});")
+                    .Line("writer.End(list);").Line("}");
+                break;
+            case Count.List:
+                code.Line($"for (var i = 0; i < {value}.Count; i++)").Line("{")
+                    .Line(field.Form.WriteAlways(field.Key, $"{value}[i]")).Line("}");
+                break;
+            case Count.Optional:
+                code.Line($"if ({value} is {{ }} {field.LocalName})").Line("{")
+                    .Line(field.Form.WriteAlways(field.Key, field.LocalName)).Line("}");
+                break;
+            default:
+                code.Line(field.Default is null
+                    ? field.Form.Write(field.Key, value)
+                    : field.Form.WriteAlways(field.Key, value));
+                break;
+        }
+    }
+}

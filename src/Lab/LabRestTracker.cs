@@ -1,0 +1,63 @@
+using Ocf.Kernel;
+
+namespace Ocf.Lab;
+
+/// <summary>
+/// Tracks whether the cluster (Ocf or Pacemaker) is at rest, which means that it has finished reacting. Unlike a stable
+/// cluster, a cluster at rest may be split or lack quorum.
+/// </summary>
+internal sealed class LabRestTracker(LabCluster lab)
+{
+    private TimeSpan? _atRestSince;
+
+    public bool IsAtRest => _atRestSince is not null;
+
+    /// <summary>How long the cluster has been at rest; zero if it is not.</summary>
+    public TimeSpan Duration => (lab.Loop.Age - _atRestSince) ?? TimeSpan.Zero;
+
+    /// <summary>Whether the cluster has been at rest long enough for every monitor to run and find any fault.</summary>
+    public bool IsSettled => Duration > TimeSpan.FromSeconds(1) + LongestMonitorInterval;
+
+    private TimeSpan LongestMonitorInterval => lab.Deployed.Resources
+        .SelectMany(each => each.Watch.Monitors.Select(monitor => monitor.Interval).Append(IntervalOf(each)))
+        .DefaultIfEmpty().Max();
+
+    /// <summary>
+    /// Restarts the rest period, because a step did something that the cluster may not have noticed yet.
+    /// </summary>
+    public void Disturb() => _atRestSince = null;
+
+    /// <summary>Updates the state, and returns true if a rest period has just begun or ended.</summary>
+    public bool Check()
+    {
+        var up = lab.Cluster.AllNodes.Where(lab.Truth.IsUp);
+        var isBusy = lab.Calls.IsBusy
+            || lab.Truth.PendingSwitchRequests > 0
+            || !lab.Truth.Booting.IsEmpty
+            || lab.Changes.IsBusy
+            || (lab.Pacemaker?.Operator.IsBusy ?? lab.Operator.IsBusy)
+            || up.Where(node => IsIdle(node, up)) != up;
+        var wasBusy = !IsAtRest;
+        if (isBusy == wasBusy) return false;
+        _atRestSince = isBusy ? null : lab.Loop.Age;
+        return true;
+    }
+
+    /// <summary>
+    /// Returns the longest monitor interval. The export to Pacemaker adds a second for a promoted instance.
+    /// </summary>
+    private static TimeSpan IntervalOf(Resources.Resource resource) =>
+        resource.Monitor + TimeSpan.FromSeconds(resource.IsPromotable ? 1 : 0);
+
+    /// <summary>
+    /// Whether the node's view holds exactly the nodes that it can reach, and the view's coordinator has nothing to do.
+    /// </summary>
+    private bool IsIdle(NodeId node, NodeSet up)
+    {
+        if (lab.Truth.ViewOf(node) is not { } view || lab[node].IsPaused) return false;
+        var reachable = up.Where(other => other == node || lab.Network.Cables.AreConnected(node, other));
+        if (view.Nodes != reachable) return false;
+        // Under Ocf, a partition without quorum counts as idle.
+        return lab.Truth.ReportOf(view.Coordinator).IsIdle || (lab.Pacemaker is null && !lab.Truth.Quorate(node));
+    }
+}

@@ -1,0 +1,89 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Lets <c>ocf simulate</c> inject action results into a <see cref="Forecast"/>, and run it. It duplicates how a node
+/// interprets the result of an action, and <c>SupposedResultTests</c> checks that the two agree.
+/// </summary>
+internal static class ForecastSimulation
+{
+    public static Schedule Run(this Forecast forecast, bool? hasQuorum = null)
+    {
+        var steps = new ForecastSteps(forecast.Initial);
+        return steps.ToSchedule(forecast.Rounds(hasQuorum, steps).Last());
+    }
+
+    /// <summary>
+    /// Assumes that an action has ended with this exit code. Does nothing if the node is not a member.
+    /// </summary>
+    public static void InjectResult(
+        this Forecast forecast, int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
+    {
+        var now = forecast.Now;
+        if (!now.Members.Contains(node)) return;
+        var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
+        var status = now.Table[node, resource];
+        if (isProbe) status = status with { State = ResourceState.Unknown };
+        now.Table.Set(node, resource, StatusAfter(now.Configuration, resource, status, action, reply));
+    }
+
+    /// <summary>
+    /// Returns the status that an executor would report after this result. A failed monitor counts at once.
+    /// </summary>
+    internal static ResourceStatus StatusAfter(
+        ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
+    {
+        var resource = configuration.Resources[index];
+        var ban = AgentVerdict.BanFor(reply);
+        var isFoundRunning = action == AgentAction.Monitor && AgentVerdict.IsRunning(reply);
+        var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
+            && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
+        var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
+        if (isFoundRunning)
+        {
+            var isRoleAcceptable =
+                !status.State.IsRunning() || status.State == role || MonitorResults.AcceptsAnyRole(resource);
+            if (isRoleAcceptable) return status with { State = role };
+        }
+        else if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+
+        var reason = isFoundRunning ? MonitorResults.WrongRole(role) : AgentVerdict.Describe(action, reply);
+        status = status with { Reason = reason };
+        // A monitor of a resource that is not known to run is a probe, and does not raise the fail count.
+        if (action == AgentAction.Monitor && !status.State.IsRunning())
+        {
+            ban = AgentVerdict.BanForProbe(reply);
+            return WithStateAndBan(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
+        }
+
+        var onFail = AgentVerdict.After(action, resource.OnFail);
+        if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
+        if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);
+        var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
+        if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
+        var state = (action, onFail, status.State) switch
+        {
+            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
+            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
+            _ => ResourceState.Failed,
+        };
+        return WithStateAndBan(state) with
+        {
+            FailCount = status.FailCount + 1,
+            Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
+        };
+
+        // Returns the status in the new state, with the stronger of its earlier ban and the new one.
+        ResourceStatus WithStateAndBan(ResourceState next) => status with
+        {
+            State = next, Ban = ban > status.Ban ? ban : status.Ban,
+            IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
+                && (isPromoted || action == AgentAction.Promote || status.State.HasRole()),
+        };
+    }
+}

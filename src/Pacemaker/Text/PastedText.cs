@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using System.Xml;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Removes what a terminal or a web page adds to copied text, such as prompts and colours. Line numbers are preserved.
+/// </summary>
+internal static partial class PastedText
+{
+    /// <summary>
+    /// The pattern of a shell prompt, such as <c>[root@ash ~]#</c>, <c>root@ash:/etc$</c>, <c>ash:~ #</c> or
+    /// <c>ash#</c>.
+    /// </summary>
+    public const string Prompt =
+        @"((\[[^\]\n]{1,200}\] ?|[\w.@-]+:[~/]\S* ?|[\w.-]+@[\w.-]+ \S+ ?)[#$>%]|[\w.@-]+[#$]|root #|\$)";
+
+    /// <summary>Splits the text into lines, without terminal escape sequences and byte order marks.</summary>
+    public static string[] Lines(string text) =>
+        EscapeSequencePattern().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
+
+    /// <summary>
+    /// Blanks the lines that have a prompt. This is for command output, in which such lines carry no information.
+    /// </summary>
+    public static string WithoutPrompts(string text) =>
+        string.Join(
+            '\n', Lines(text).Select(line => PromptLinePattern().IsMatch(line) ? "" : line.Replace('\u00a0', ' ')));
+
+    /// <summary>
+    /// Removes the prompts and comment lines around an XML document. Any other text stays, so that it is reported.
+    /// </summary>
+    public static string ExtractXml(string text)
+    {
+        if (StartOfXml(text) is not { } start) return text;
+        var xml = text[start..EndOfXml(text, start)];
+        if (start == 0) return xml;
+        // Whitespace replaces the text before the XML, so that positions stay the same. The XML declaration is then
+        // removed, because it is legal only at the very beginning.
+        var before = Lines(text[..start]);
+        var padding = new string('\n', before.Length - 1) + new string(' ', before[^1].Length);
+        return padding + XmlDeclarationPattern().Replace(xml, "");
+    }
+
+    /// <exception cref="CibFault">XML cannot hold one of the characters.</exception>
+    public static void CheckCharacters(string[] lines)
+    {
+        foreach (var (index, line) in lines.Index())
+            for (var at = 0; at < line.Length; at++)
+                if (char.IsSurrogatePair(line, at)) at++;
+                else if (!XmlConvert.IsXmlChar(line[at]))
+                    throw new CibFault(index + 1, at + 1, "this is a control character; remove it");
+    }
+
+    /// <summary>Whether it is a curly quote, a double prime or an en dash, which web pages substitute.</summary>
+    public static bool IsTypographic(char character) =>
+        character is '\u201C' or '\u201D' or '\u2018' or '\u2019' or '\u2033' or '\u2013';
+
+    /// <summary>
+    /// Returns the index of the first tag. Returns null if anything but prompts and comments precedes it.
+    /// </summary>
+    private static int? StartOfXml(string text)
+    {
+        for (var start = 0; start < text.Length;)
+        {
+            var length = text.AsSpan(start).IndexOfAny('\r', '\n');
+            var line = length < 0 ? text[start..] : text.Substring(start, length);
+            if (EscapeSequencePattern().Replace(line, "").AsSpan().TrimStart() is ['<', ..])
+                return start + line.IndexOf('<');
+            if (!HasOnlyPromptsAndComments(line)) return null;
+            start += line.Length + 1;
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns the index after the last tag if prompts or comments, and nothing else, follow it. They may begin on the
+    /// line of that tag. Otherwise returns the length of the text.
+    /// </summary>
+    private static int EndOfXml(string text, int start)
+    {
+        var end = text.Length;
+        while (true)
+        {
+            var lineStart = Math.Max(start, text.AsSpan(0, end).LastIndexOfAny('\r', '\n') + 1);
+            var line = text[lineStart..end];
+            if (lineStart == start || line.Contains("-->", StringComparison.Ordinal)
+                || !HasOnlyPromptsAndComments(line)) break;
+            end = lineStart - 1;
+        }
+
+        var tagEnd = text.IndexOf('>', text.AsSpan(0, end).LastIndexOf('<')) + 1;
+        var hasTrailingPrompts =
+            tagEnd > 0 && !text.AsSpan(tagEnd).IsWhiteSpace() && HasOnlyPromptsAndComments(text[tagEnd..]);
+        return hasTrailingPrompts ? tagEnd : text.Length;
+    }
+
+    private static bool HasOnlyPromptsAndComments(string text) =>
+        WithoutPrompts(text).Split('\n').All(line => line.Trim() is "" or ['#', ..]);
+
+    [GeneratedRegex(@"\e(\[[0-9;?]*[A-Za-z]|\(B)|\x0f|\uFEFF")]
+    private static partial Regex EscapeSequencePattern();
+
+    [GeneratedRegex(@"^\s*(```|" + Prompt + @"(\s|$))")]
+    private static partial Regex PromptLinePattern();
+
+    [GeneratedRegex(@"\A<\?xml [^>\n]*>")]
+    private static partial Regex XmlDeclarationPattern();
+}

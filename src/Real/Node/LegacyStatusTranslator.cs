@@ -1,0 +1,114 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>Translates the status into the frozen form that the released command line reads.</summary>
+internal static class LegacyStatusTranslator
+{
+    public static NodeStatus Translate(StatusTold status, RealNode node)
+    {
+        var details = status.Details ?? StatusDetails.Empty;
+        // Other members' resources are listed only if exactly the members have reported theirs.
+        var knowsAll =
+            details.View is not null && status.Nodes.All(location => location.HasReported == location.IsMember);
+        var otherMembers = NamesWhere(location => knowsAll && location.IsMember && location.Name != details.Node);
+        string[] listedNodes = [details.Node, .. otherMembers];
+        var knownOff = NamesWhere(location => details.View is not null && location.Condition == NodeCondition.Offline);
+        return new NodeStatus(
+            Format: NodeStatus.CurrentFormat,
+            Cluster: details.Cluster,
+            Node: details.Node,
+            Nodes: [.. status.Nodes
+                .Select(location => new ConfiguredNode(location.Name, location.Number, location.IsRemote))],
+            Incarnation: details.View?.WithRemotes().IncarnationOf(node.Self) ?? 0,
+            UptimeMilliseconds: node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
+            View: details.View is { } view ? Translate(view, NameOfNode) : null,
+            Quorate: details.IsQuorate,
+            Coordinator: details.IsCoordinator,
+            Stable: details.IsStable,
+            KnowsAll: knowsAll,
+            Standby: NamesWhere(location => location.IsStandby),
+            Fencing: FencingOf(details, knownOff),
+            Resources: [.. from resource in status.Resources from name in listedNodes select Translate(resource, name)],
+            Groups: [.. status.Resources.DistinctBy(location => location.Group).Select(GroupOf)],
+            Missing: details.Missing,
+            Counters: CountersOf(node))
+        {
+            Strangers = details.Mismatches,
+            Maintenance = NamesWhere(location => location.IsInMaintenance),
+            Bans = [.. details.Bans.Select(Translate)],
+            Moves = [.. details.Moves.Select(Translate)],
+            Sections = details.Components,
+            Places =
+                [.. details.Places.Select(location => new PlaceStatus(location.Node, location.Text, location.Score))],
+        };
+
+        string[] NamesWhere(Func<NodeSummary, bool> predicate) =>
+            [.. status.Nodes.Where(predicate).Select(location => location.Name)];
+
+        string NameOfNode(NodeId id) => NamesWhere(location => location.Number == id.Index).FirstOrDefault("");
+    }
+
+    private static ViewStatus Translate(View view, Func<NodeId, string> nameOf) => new(
+        view.Id.Epoch, nameOf(view.Id.Founder),
+        [.. view.Members
+            .Select(location => new MemberStatus(nameOf(location.Node), location.Incarnation, location.Born))],
+        view.LastSeen, view.Level)
+    {
+        Remotes = view.Remotes.Select(nameOf),
+    };
+
+    private static LocalResourceStatus Translate(ResourceSummary resource, string node)
+    {
+        // A resource without an instance on the node is reported as stopped there.
+        var instance = resource.Instances.FirstOrDefault(
+            location => location.Node == node, new(node, ResourceState.Stopped, FailCount: 0, Reason: ""));
+        return new LocalResourceStatus(
+            resource.Id, resource.Group == resource.Id ? "" : resource.Group, resource.Agent, node,
+            instance.State.ToString().ToLowerInvariant(), instance.FailCount, instance.Reason)
+        {
+            MigrationThreshold = resource.MigrationThreshold, Degraded = instance.IsDegraded, Failed = instance.Failed,
+        };
+    }
+
+    private static GroupStatus GroupOf(ResourceSummary first) => new(first.Group, first.IsDisabled, first.Obstacle)
+    {
+        Unmanaged = !first.IsManaged,
+        InClone = first.InClone is { } clone ? new(clone.Id, clone.IsUnique, clone.IsPromotable) : null,
+    };
+
+    private static LocationStatus Translate(LocationSummary location) =>
+        new(location.Id, location.Resource, location.Node, location.Score)
+        {
+            Until = location.Until == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(location.Until),
+            PromotedOnly = location.IsPromotedOnly,
+        };
+
+    private static FencingStatus FencingOf(StatusDetails details, string[] knownOff)
+    {
+        // The details list the pending operations first. The legacy history has the others in reverse order.
+        var pending = details.Fencing.TakeWhile(each => each.Outcome == FenceLine.Pending).ToList();
+        var history = details.Fencing.Skip(pending.Count).Reverse().Select(each => new FencingEntryStatus(
+            each.Target, each.Coordinator, each.Executor, each.Device, each.Attempt, each.Outcome, each.Text));
+        var devices = details.Devices.Select(device =>
+            new FenceDeviceStatus(
+                device.Id, device.Agent, device.AnsweredSecondsAgo, device.Problem) { Targets = device.Targets });
+        var reason = pending.FirstOrDefault()?.Text ?? "";
+        return new FencingStatus(knownOff, pending.ConvertAll(each => each.Target), reason, [.. history])
+        {
+            Devices = [.. devices],
+        };
+    }
+
+    private static NodeCounters CountersOf(RealNode node)
+    {
+        var network = node.Network.Counters;
+        var faults = Enum.GetValues<FrameFault>().Where(fault => network[fault] > 0)
+            .ToDictionary(fault => fault.ToString().ToLowerInvariant(), fault => network[fault]);
+        return new NodeCounters(
+            node.Steps, network.Sent, network.Received, network.Unsent, network.Sessions, node.Pump.DroppedMessages,
+            node.Clock.WorstLateness.TotalMilliseconds, node.Pump.IsRealtime, faults);
+    }
+}

@@ -1,0 +1,110 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+using Microsoft.Coyote.Logging;
+using Microsoft.Coyote.Runtime;
+using Microsoft.Coyote.SystematicTesting;
+using Ocf.Scenarios;
+using Settings = Microsoft.Coyote.Configuration;
+
+namespace Ocf.Sim.Coyote;
+
+/// <summary>Configures one Coyote engine and runs it from its first iteration to its last.</summary>
+/// <param name="runOnce">Performs one run on the iteration's root operation, and returns its failure or null.</param>
+internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Operations, Failure?> runOnce)
+{
+    /// <summary>Runs end by themselves, in virtual time, so Coyote's limits in steps must never be reached.</summary>
+    private const uint MaxSteps = 1_000_000_000;
+
+    /// <summary>
+    /// The deadlock timeout, set to a day. By default Coyote treats one second without a scheduling point as a hang,
+    /// which can happen on a busy machine.
+    /// </summary>
+    private const uint HangTimeoutMs = 24 * 60 * 60 * 1000;
+
+    private int _startedRuns;
+    private int _finishedRuns;
+    private bool _isStopped;
+    private bool _hasFailed;
+    private ExceptionDispatchInfo? _callerException;
+
+    /// <returns>True if every schedule has been tried, and none has failed.</returns>
+    public bool Run()
+    {
+        using var engine = TestingEngine.Create(Configure(), (Action)RunIteration);
+        engine.SetLogger(new TextWriterLogger(TextWriter.Null, VerbosityLevel.None));
+        // Stop() would return while the iteration still runs. The engine treats this exception as a request to end.
+        engine.RegisterEndIterationCallBack(_ =>
+        {
+            if (_isStopped) throw new TaskCanceledException();
+        });
+        engine.Run();
+        _callerException?.Throw();
+        var bug = engine.TestReport.BugReports.FirstOrDefault();
+        var hasCoyoteFoundBug = bug is not null;
+        var doVerdictsDiffer = CoyoteMonitors.AreAvailable && _hasFailed != hasCoyoteFoundBug;
+        if (_startedRuns != _finishedRuns || doVerdictsDiffer)
+            throw new InvalidOperationException(
+                $"Coyote and the checkers disagree about run {_startedRuns} of seed {seed}: {bug ?? "no monitor fails"}");
+        return !_isStopped && !_hasFailed;
+    }
+
+    private void RunIteration()
+    {
+        // A depth-first search detects that it is complete at the first scheduling point of an extra iteration, which
+        // it aborts.
+        SchedulingPoint.Interleave();
+        _isStopped = _startedRuns == search.Iterations;
+        if (_isStopped) return;
+        _startedRuns++;
+        CoyoteMonitors.Register();
+        Failure? failure;
+        try
+        {
+            failure = runOnce(new Operations(search.Scheduler == CoyoteScheduler.DepthFirst));
+        }
+        catch (Exception fault) when (fault is not ThreadInterruptedException)
+        {
+            // Keep the caller's own exception, such as a cancellation, for later. Coyote would report it as a bug in
+            // the cluster.
+            _callerException = ExceptionDispatchInfo.Capture(fault);
+            _isStopped = true;
+            return;
+        }
+
+        _finishedRuns++;
+        _hasFailed = failure is not null;
+        // A failing monitor stops the engine. Without monitors, this class must stop it.
+        _isStopped = _hasFailed && !CoyoteMonitors.AreAvailable;
+        CoyoteMonitors.ReportVerdict(failure);
+    }
+
+    private Settings Configure()
+    {
+        var settings = Settings.Create()
+            .WithTelemetryEnabled(false)
+            .WithVerbosityEnabled(VerbosityLevel.None)
+            .WithTraceAnalysisEnabled(false)
+            // Hash the seed: Coyote increments it in each iteration, so adjacent seeds would share most schedules.
+            .WithRandomGeneratorSeed((uint)(StableHash.Mix(seed, 0) >> 34))
+            .WithTestingIterations(uint.MaxValue)
+            .WithMaxSchedulingSteps(MaxSteps, MaxSteps)
+            .WithDeadlockTimeout(HangTimeoutMs)
+            .WithPartiallyControlledConcurrencyAllowed(false)
+            .WithSystematicFuzzingFallbackEnabled(false);
+        var depth = (uint)search.Depth;
+        return search.Scheduler switch
+        {
+            CoyoteScheduler.Portfolio => settings,
+            CoyoteScheduler.Random => settings.WithRandomStrategy(),
+            CoyoteScheduler.Probabilistic => settings.WithProbabilisticStrategy(depth),
+            CoyoteScheduler.Prioritization => settings.WithPrioritizationStrategy(isFair: false, depth),
+            CoyoteScheduler.DelayBounding => settings.WithDelayBoundingStrategy(isFair: false, depth),
+            CoyoteScheduler.DepthFirst => WithDepthFirstStrategy(settings),
+            _ => throw new InvalidOperationException($"Coyote has no scheduler {search.Scheduler}"),
+        };
+    }
+
+    /// <summary>Coyote 1.7.11 has this strategy, but no public way to choose it.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "WithDFSStrategy")]
+    private static extern Settings WithDepthFirstStrategy(Settings settings);
+}

@@ -1,0 +1,244 @@
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Resources;
+using Ocf.Scenarios;
+using static Ocf.Pacemaker.ClusterFiles;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Decides whether a finding applies to the original Pacemaker cluster or only to Ocf. Pacemaker is not simulated, so
+/// each answer needs evidence. A finding applies to both if both stacks have the rule behind it, and the import changed
+/// nothing that the rule reads. It applies only to Ocf if the CIB has a setting that avoids it. Anything else stays
+/// undecided.
+/// </summary>
+internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster cluster)
+{
+    private const string TimingReason = "it depends on the timing of events, and only Ocf's is simulated";
+    private const string PromotionReason = "in Pacemaker it depends on which instance is promoted";
+    private const string SameResponseReason = "Pacemaker handles a failed resource by the same settings";
+
+    private readonly PacemakerPlacement _placement = new(origin, cluster);
+    private readonly ClusterFiles _files = origin.Files;
+    private readonly ClusterConfiguration _configuration = cluster.Original;
+
+    /// <summary>Attributes the worst outage of a row, by the rule that fits its cause.</summary>
+    /// <param name="remedy">The remedy that helps; null if none does.</param>
+    public Attribution Attribute(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
+    {
+        _ when origin.HasOmittedCommands => Undecided(PacemakerOrigin.OmittedCommandReason),
+        { Broken: { } broken } => AttributeViolation(broken.Promise),
+        { Cause: OutageCause.None } when row.Fault.IsDeath => AttributeSlowMonitor(row),
+        { Cause: OutageCause.Recurs or OutageCause.NeverRan } => Undecided(TimingReason),
+        { Cause: OutageCause.NotStarted } when AttributeResourceFailure(row, remedy) is { } attribution => attribution,
+        // The remaining rules need all nodes, devices and constraints, which a partial input may lack.
+        _ when origin.IsPartial => Undecided(PacemakerOrigin.PartialInputReason),
+        null => AttributeNeverStarted(row.Service),
+        { Cause: OutageCause.None } => AttributeSlowFencing(remedy),
+        { Cause: OutageCause.Unfenced } => AttributeUnfenced(row),
+        { Cause: OutageCause.NoQuorum } when !_configuration.Quorum.TwoNode => AttributeQuorumLoss(row, remedy),
+        { Cause: OutageCause.NoQuorum or OutageCause.NoNode or OutageCause.LostRace } => AttributeFenceRace(row),
+        var outage => AttributePlacement(outage),
+    };
+
+    public Attribution Attribute(SwarmFailure failure, Remedy? remedy)
+    {
+        if (failure.Broken is { } broken) return AttributeViolation(broken);
+        if (failure.Service is not { } service || remedy is null) return Undecided(TimingReason);
+        var fixesOnlyFailureHandling =
+            remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout);
+        if (!fixesOnlyFailureHandling) return Undecided(TimingReason);
+        return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies)) ?? Both(SameResponseReason);
+    }
+
+    private static Attribution Both(string reason) => new(FindingOwner.Both, reason);
+
+    private static Attribution OnlyOcf(string reason) => new(FindingOwner.OnlyOcf, reason);
+
+    private static Attribution Undecided(string reason) => new(FindingOwner.Undecided, reason);
+
+    private static Attribution? UndecidedIfChanged(ImportRemark? remark)
+    {
+        if (remark is null) return null;
+        var kind = remark.IsAssumption ? "an assumption" : "a change";
+        return Undecided($"the import made {kind} that may matter ({remark.What})");
+    }
+
+    /// <summary>Attributes a violation. S1 and S2 are the invariants that forbid a second copy of a resource.</summary>
+    private Attribution AttributeViolation(Promise broken) =>
+        broken.Id is "S1" or "S2" && !_configuration.Properties.FencingEnabled
+            ? Both("without fencing Pacemaker takes a silent node for stopped")
+            : Undecided(TimingReason);
+
+    private Attribution AttributeSlowFencing(Remedy? remedy)
+    {
+        if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
+            return OnlyOcf($"Pacemaker waits {HumanFormat.ExactDuration(wait)}, and Ocf needs "
+                + $"{HumanFormat.ExactDuration(_configuration.Fencing[0].Timeout)} with Corosync's token");
+        return UndecidedIfFencingDiffers() ?? UndecidedIfOrderDiffers()
+            ?? Both("Pacemaker tries one device after another");
+    }
+
+    private Attribution AttributeSlowMonitor(RehearsalRow row) =>
+        origin.PrimitiveOf(row.Service.Victims.First().Id) switch
+        {
+            null => Undecided("the import has chosen this monitor"),
+            var victim when origin.MonitorsOf(victim).Any(origin.IsGuess) =>
+                Undecided("the interval is assumed, because pcs takes it from the agent"),
+            var victim when origin.IsPromotable(victim) && !origin.ServingMonitorsOf(victim).Any() =>
+                Both("there it is worse, because no monitor has the promoted role and the death is never noticed"),
+            _ => Both("the interval is the same"),
+        };
+
+    private Attribution AttributeUnfenced(RehearsalRow row)
+    {
+        if (Requires(row.Service, "quorum", "nothing"))
+            return OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing");
+        if (origin.WatchdogWait is not null && _configuration.Quorum.TwoNode
+            && !_configuration.Fencing.Any(each => each.IsWatchdog))
+            return Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum");
+        return UndecidedIfFencingDiffers()
+            ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
+    }
+
+    /// <summary>
+    /// Attributes an outage that is caused by lost quorum. A cluster that needs no quorum may still lack a device that
+    /// confirms the loss of a node.
+    /// </summary>
+    private Attribution AttributeQuorumLoss(RehearsalRow row, Remedy? remedy)
+    {
+        const string IgnoreReason = "with no-quorum-policy=ignore Pacemaker fences and recovers without quorum";
+        if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
+        if (origin.Option("no-quorum-policy") != "ignore")
+            return UndecidedIfQuorumDiffers() ?? Both("Corosync counts the same votes");
+        var canFence = row.Fault.Name is "network" or "split"
+            || remedy?.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs) == false;
+        return canFence
+            ? OnlyOcf(IgnoreReason)
+            : Undecided($"{IgnoreReason}, but only if a device confirms the fencing");
+    }
+
+    private Attribution AttributeFenceRace(RehearsalRow row)
+    {
+        if (_configuration.AllNodes.Count == 1) return Both("it has one node");
+        if (UndecidedIfQuorumDiffers() is { } changed) return changed;
+        if (!_configuration.Quorum.TwoNode) return Undecided(TimingReason);
+        if (row.WorstOutage?.Cause == OutageCause.LostRace)
+            return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
+        var hasDelay = _configuration.Properties.PriorityFencingDelay > TimeSpan.Zero
+            || _configuration.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);
+        if (hasDelay || row.Fault.Name is not ("split" or "network")) return Undecided(TimingReason);
+        return UndecidedIfFencingDiffers() ?? Both("both nodes keep quorum, and no delay decides the fence race");
+    }
+
+    /// <summary>Attributes an outage that the response to a failed resource causes; null for any other.</summary>
+    private Attribution? AttributeResourceFailure(RehearsalRow row, Remedy? remedy)
+    {
+        var member = row.Fault.TargetsIn(row.Service).First();
+        var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
+        var stop = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
+        return (row.Fault.Name, member) switch
+        {
+            ("stop", _) when stop.Any(each => GetAttribute(each, "on-fail") == "ignore") =>
+                OnlyOcf($"Pacemaker ignores the failed stop of {IdOf(primitive)}, at the risk of a second copy"),
+            ("stop", { OnFail.Stop: OnFail.Block }) => BothUnlessChanged("Pacemaker obeys on-fail=block too"),
+            ("stop", _) when !_configuration.Properties.FencingEnabled =>
+                BothUnlessChanged("without fencing Pacemaker blocks after a failed stop too"),
+            ("death", { IsWatched: false }) =>
+                origin.FindRemark(ImportImpact.Operation, primitive.Equals) is { IsAssumption: true }
+                    ? Undecided("it is assumed to have no monitor")
+                    : Both("Pacemaker learns of a death only from a monitor"),
+            ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
+                BothUnlessChanged("Pacemaker obeys the same on-fail"),
+            ("death", _) when remedy is not null => BothUnlessChanged(SameResponseReason),
+            ("route", _) => BothUnlessChanged("Pacemaker adds up the same scores"),
+            _ => null,
+        };
+
+        Attribution BothUnlessChanged(string reason) =>
+            UndecidedIfChanged(origin.FindPlacementRemark([row.Service])) ?? Both(reason);
+    }
+
+    private Attribution AttributeNeverStarted(RehearsedService service)
+    {
+        if (_placement.Starts(service, _configuration.AllNodes))
+            return OnlyOcf("by Pacemaker's rules your configuration starts it"
+                + (origin.FindPlacementRemark(service.Dependencies) is { } change ? $", but {change.What}" : ""));
+        if (new Bans(cluster.Cluster).AllowedNodes(service).IsEmpty)
+            return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
+                ?? Both("Pacemaker obeys the same constraints");
+        if (_placement.MayStart(service, _configuration.AllNodes)) return Undecided(PromotionReason);
+        var hasDynamicRules = _configuration.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
+            && each.Resources.Any(id => service.Dependencies.Any(need => need.Has(id))));
+        if (hasDynamicRules) return Undecided("its rules read values that may be different on your nodes");
+        return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
+            ?? Both("by Pacemaker's rules it does not start either");
+    }
+
+    /// <summary>
+    /// Attributes an outage by planning with Pacemaker's rules. If the service does not start even with all nodes, that
+    /// plan is no evidence about the fault.
+    /// </summary>
+    private Attribution AttributePlacement(Outage outage)
+    {
+        var service = outage.Service;
+        var isConfined = outage.Cause == OutageCause.Confined;
+        var change = origin.FindPlacementRemark(service.Dependencies);
+        var mayStart = _placement.MayStart(service, outage.Remaining);
+        if (!mayStart && (_placement.Starts(service, _configuration.AllNodes) || (isConfined && change is null)))
+            return Both("by Pacemaker's rules none of the remaining nodes may run it either");
+        return UndecidedIfChanged(change) ?? Undecided("no setting that both have explains it");
+    }
+
+    /// <summary>
+    /// Returns whether the meta attribute <c>requires</c> has one of the given values, for every resource of the
+    /// service and of its dependencies.
+    /// </summary>
+    private bool Requires(RehearsedService service, params string[] values) =>
+        service.Dependencies.SelectMany(each => each.Members).All(member =>
+            origin.PrimitiveOf(member.Id) is { } primitive
+                && values.Contains(_files.FindMetaValue(primitive, "requires")));
+
+    /// <summary>
+    /// Returns "undecided" if the import changed the fencing, else null. Changes to a poison pill are ignored, because
+    /// a delay or a longer wait does not change whether it confirms.
+    /// </summary>
+    private Attribution? UndecidedIfFencingDiffers()
+    {
+        var devices = _files.FenceDevices
+            .Where(each => _files.FindMetaValue(each, "target-role") is not ("Stopped" or "stopped")).ToList();
+        if (devices.Find(each => FindImported(each) is null) is { } missing)
+            return Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out");
+        var remark = origin.FindRemark(ImportImpact.Fencing, each =>
+            each.Name == "fencing-level" || (devices.Contains(each) && FindImported(each) is { IsWatchdog: false }));
+        return UndecidedIfChanged(remark);
+
+        FencingDevice? FindImported(XElement device) =>
+            _configuration.Fencing.FirstOrDefault(each => each.Id == NameSanitizer.Sanitize(IdOf(device)));
+    }
+
+    /// <summary>
+    /// Returns "undecided" if Pacemaker may try the devices in another order, else null. Pacemaker 2.1.5 may time out
+    /// even on a watchdog that is a level of its own.
+    /// </summary>
+    private Attribution? UndecidedIfOrderDiffers()
+    {
+        if (_configuration.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
+            return Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so");
+        if (_configuration.AllNodes.Select(_configuration.LevelsOf)
+            .Any(levels => levels.Except(_configuration.Topology).Count() > 1))
+            return Undecided("without fencing levels Pacemaker may try the devices in another order");
+        return null;
+    }
+
+    private Attribution? UndecidedIfQuorumDiffers()
+    {
+        if (_files.Corosync is null) return Undecided("the votes are assumed, so name corosync.conf too");
+        if (_configuration.Quorum.Device is not null)
+            return Undecided("an arbiter of Ocf stands in for corosync-qnetd here");
+        if (_configuration.Quorum.LastManStanding is not null)
+            return Undecided("Ocf's last-man-standing differs from Corosync's");
+        return UndecidedIfChanged(origin.Imported.Remarks.FirstOrDefault(each => each.Impact == ImportImpact.Quorum));
+    }
+}

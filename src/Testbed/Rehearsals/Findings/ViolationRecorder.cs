@@ -1,0 +1,46 @@
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Records each resource that runs, or may run, on two nodes at once. A run's verdict holds only the first violation,
+/// so without this record it would blame services that merely take part in the same run.
+/// </summary>
+internal sealed class ViolationRecorder
+{
+    private readonly HashSet<(string Invariant, int Resource)> _violations = [];
+    private (Exclusive, FenceFirst)? _checkers;
+
+    public RunOptions AttachTo(RunOptions options) => options with { Observer = options.Observer + Observe };
+
+    /// <summary>
+    /// Returns whether the service is involved in a violated invariant. A lost write is blamed on every service that
+    /// has local data.
+    /// </summary>
+    public bool IsBlamed(RehearsedService service, Promise broken) => broken == ServicesTestbed.NoLostWrite
+        ? service.Members.Any(member => member.HasLocalData)
+        : service.Members.Concat(service.Addresses).Any(member => _violations.Contains((broken.Id, member.Index)));
+
+    private static (Exclusive, FenceFirst) CreateCheckers(WorldFacts facts) => (new(facts), new(facts));
+
+    private void Observe(World world, Aspect changed)
+    {
+        _checkers ??= CreateCheckers(new WorldFacts(world, _ => false));
+        var (exclusive, fenceFirst) = _checkers.Value;
+        foreach (var resource in world.Truth.Touched)
+        {
+            Check(ResourcesTestbed.Exclusive, exclusive.Check, resource);
+            Check(FencingTestbed.FenceFirst, fenceFirst.Check, resource);
+        }
+
+        // Tell the exemption log which invariant is being checked, or it would grant the exemptions that a rehearsal
+        // refuses.
+        void Check(Promise invariant, Func<int, string?> findViolation, int resource)
+        {
+            world.Exemptions.Judging = invariant.Id;
+            if (findViolation(resource) is not null) _violations.Add((invariant.Id, resource));
+            world.Exemptions.Judging = null;
+        }
+    }
+}
