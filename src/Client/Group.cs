@@ -210,7 +210,8 @@ public sealed class Group : IGroup
         if (_disposal.IsCancellationRequested) yield break;
         if (_inbox.IsDiscarding) await _membership.LeaveAsync(hasFailed: true).ConfigureAwait(false);
         throw new NodeUnavailableException(
-            $"{_membership.ErrorPrefix}the place in '{_name}' is lost: the node has ended, or this client did not read in time");
+            $"{_membership.ErrorPrefix}the place in '{_name}' is lost: the node has ended, or this client did not "
+            + $"read in time");
     }
 
     /// <summary>Leaves the group.</summary>

@@ -113,7 +113,8 @@ public sealed record GroupOptions
         foreach (var quorumSet in QuorumSets)
             if (QuorumSets.FirstOrDefault(set => !set.Intersect(quorumSet).Any()) is { } disjointSet)
                 throw new ArgumentException(
-                    $"the quorum sets [{string.Join(", ", quorumSet)}] and [{string.Join(", ", disjointSet)}] could act in two "
+                    $"the quorum sets [{string.Join(", ", quorumSet)}] and [{string.Join(", ", disjointSet)}] "
+                    + $"could act in two "
                     + "partitions at once; give them a node in common");
         var text = string.Join(';', QuorumSets.Select(set => string.Join(',', set)));
         TextLimit.Check(text, JoinGroup.MaxNames, "the list of quorum sets");

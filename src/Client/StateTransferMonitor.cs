@@ -37,7 +37,8 @@ internal sealed class StateTransferMonitor(GroupReader reader, GroupOptions opti
     public void Dispose() => StopTimer();
 
     private string DescribeFailure(string exceededLimit) => reader.StateDonor is { } donor
-        ? $"the member {donor.Id} on {donor.Node} has not given the state {exceededLimit}; make sure that it reads its events, "
+        ? $"the member {donor.Id} on {donor.Node} has not given the state {exceededLimit}; make sure that it "
+            + $"reads its events, "
             + "or expel it, and join again"
         : $"no member could be asked for the state {exceededLimit}; join again";
 }

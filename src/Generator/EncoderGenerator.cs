@@ -27,7 +27,8 @@ internal static class EncoderGenerator
             case Count.List when field.Form is NumberForm number:
                 code.Line("{").Line($"var list = writer.Begin({field.Key});")
                     .Line(
-                        $"for (var i = 0; i < {value}.Count; i++) writer.UInt({number.GetUnsignedExpression($"{value}[i]")});")
+                        $"for (var i = 0; i < {value}.Count; i++) "
+                        + $"writer.UInt({number.GetUnsignedExpression($"{value}[i]")});")
                     .Line("writer.End(list);").Line("}");
                 break;
             case Count.List:

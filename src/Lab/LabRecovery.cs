@@ -32,7 +32,8 @@ internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder)
             $"backup {_backupPath} --socket {lab[node].ControlSocket}", onDone, () => _backedUpCluster = lab.Cluster);
 
     public void Restore(NodeId node, Action<string?> onDone) => RunClusterCommand(
-        $"restore {_backupPath} --config {lab.ClusterFileOf(lab[node])} --node {lab[node].Name} --data {lab[node].DataDirectory}", onDone,
+        $"restore {_backupPath} --config {lab.ClusterFileOf(lab[node])} --node {lab[node].Name} --data "
+        + $"{lab[node].DataDirectory}", onDone,
         () => lab.Cluster = _backedUpCluster ?? lab.Cluster);
 
     /// <summary>Runs an <c>ocf cluster</c> command, and passes on its error text, or null on success.</summary>

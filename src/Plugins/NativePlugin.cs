@@ -25,7 +25,8 @@ internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
             throw new PluginRefused($"{path} refuses this program, which has plug-in ABI {AbiVersion}");
         if (description->Version != AbiVersion)
             throw new PluginRefused(
-                $"{path} was built for plug-in ABI {description->Version}, and this program has ABI {AbiVersion}: build it with "
+                $"{path} was built for plug-in ABI {description->Version}, and this program has ABI {AbiVersion}: "
+                + $"build it with "
                 + "the <ocf/plugin.h> of this release");
         if (Marshal.PtrToStringUTF8(description->Name) is not { } name
             || Marshal.PtrToStringUTF8(description->License) is not { } license

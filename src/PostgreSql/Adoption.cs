@@ -140,7 +140,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             var runningVersion = ServerPaths.ReadVersionFile(running.Data);
             if (runningVersion != Version)
                 throw Refusal(
-                    $"this database has version {runningVersion}: change that by 'ocf database upgrade' or 'undo-upgrade'");
+                    $"this database has version {runningVersion}: change that by 'ocf database upgrade' or "
+                    + $"'undo-upgrade'");
         }
 
         if (!HasUnfinishedData && !HasUsedData)

@@ -44,7 +44,8 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
         var doVerdictsDiffer = CoyoteMonitors.AreAvailable && _hasFailed != hasCoyoteFoundBug;
         if (_startedRuns != _finishedRuns || doVerdictsDiffer)
             throw new InvalidOperationException(
-                $"Coyote and the checkers disagree about run {_startedRuns} of seed {seed}: {bug ?? "no monitor fails"}");
+                $"Coyote and the checkers disagree about run {_startedRuns} of seed {seed}: "
+                + $"{bug ?? "no monitor fails"}");
         return !_isStopped && !_hasFailed;
     }
 

@@ -122,7 +122,8 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
             var name = new AttributeName(
                 AttributeName.Transient, view.Node, $"{AttributeName.UnsupportedCall}-{_caller.Resource ?? tool}");
             var text =
-                $"{callerDescription} called '{call[..Math.Min(call.Length, MaxReportedCallLength)]}', which Ocf does not support";
+                $"{callerDescription} called '{call[..Math.Min(call.Length, MaxReportedCallLength)]}', which Ocf "
+                + $"does not support";
             await cluster.SetAsync(view, name, text);
         }
         catch (Exception fault) when (ExitCodeOf(fault) is not null)

@@ -21,7 +21,8 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
         new("two-changes-share-a-session", "state: reconnect against retry", "a confirmed change was not made",
             "Client/Connecting/ChangeSender.cs",
             "var retry = new ChangeRetry(_idleSessions.TryPop(out var idleSession) ? idleSession : null);",
-            "var retry = new ChangeRetry((ON ? _idleSessions.TryPeek(out var idleSession) : _idleSessions.TryPop(out idleSession)) ? idleSession : null); "
+            "var retry = new ChangeRetry((ON ? _idleSessions.TryPeek(out var idleSession) : _idleSessions.TryPop(out "
+            + "idleSession)) ? idleSession : null); "
             + "if (ON && idleSession is not null) _idleSessions.TryPop(out _);"),
         new("a-retry-opens-a-new-session", "state: reconnect against retry", "a change was made twice",
             "Client/Connecting/ChangeSender.cs", "missing = null;\n                    if (await",

@@ -70,6 +70,7 @@ internal static class AgentMeasureCommand
         ActionTimes.WriteTable(stopwatch.All, terminal.Output, withReasons: true);
         if (stopwatch.LongestStartLag > TimeSpan.Zero)
             terminal.Output.WriteLine(
-                $"A start ends too early: a monitor did not find the resource for another {HumanFormat.Duration(stopwatch.LongestStartLag)}.");
+                $"A start ends too early: a monitor did not find the resource for another "
+                + $"{HumanFormat.Duration(stopwatch.LongestStartLag)}.");
     }
 }

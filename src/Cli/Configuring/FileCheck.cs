@@ -111,6 +111,7 @@ internal static class FileCheck
     }
 
     private static string Summarize(ClusterConfiguration cluster) =>
-        $"{HumanFormat.Count(cluster.AllNodes.Count, "node")}, {HumanFormat.Count(cluster.Resources.Count, "resource")}, " +
+        $"{HumanFormat.Count(cluster.AllNodes.Count, "node")}, "
+        + $"{HumanFormat.Count(cluster.Resources.Count, "resource")}, " +
         $"{HumanFormat.Count(cluster.Fencing.Count, "fencing device")}";
 }

@@ -177,7 +177,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var undoAdvice = UndoAdviceFor(cancelled, resource) is { } advice ? $"; {advice}" : "";
         throw new CommandFailure(
             ExitCode.Unsatisfied,
-            $"{label}: too late: the {cancelled.Name} has taken effect, and only the wait for the standbys has ended{undoAdvice}");
+            $"{label}: too late: the {cancelled.Name} has taken effect, and only the wait for the standbys has "
+            + $"ended{undoAdvice}");
     }
 
     private static bool HasPrimary(DatabaseSummary? database) =>

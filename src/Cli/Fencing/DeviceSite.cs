@@ -28,6 +28,7 @@ internal sealed record DeviceSite(
             ExitCode.Unsatisfied,
             Cluster.Fencing.Count == 0
                 ? "the cluster has no fence device to ask"
-                : $"there is no fence device '{id}', only {string.Join(", ", Cluster.Fencing.Select(device => device.Id))}");
+                : $"there is no fence device '{id}', only "
+                    + $"{string.Join(", ", Cluster.Fencing.Select(device => device.Id))}");
     }
 }

@@ -151,7 +151,8 @@ internal sealed class PowerCycle
             }
 
             _output.WriteLine(
-                $"{device.Id}: {ToLowerName(step)} {_node}: {failure ?? ToLowerName(expected)} ({HumanFormat.Duration(run.Took)})");
+                $"{device.Id}: {ToLowerName(step)} {_node}: {failure ?? ToLowerName(expected)} "
+                + $"({HumanFormat.Duration(run.Took)})");
             if (failure is not null) problem ??= $"{device.Id}: {ToLowerName(step)}: {failure}";
         }
 

@@ -36,7 +36,8 @@ internal static class VoteCommand
     {
         var group = GroupArgument;
         var program = ExclusiveCommandRunner.Argument(
-            $"What to run in each phase, after '--': 0 approves, {ContinueExitCode} wants another phase, all else rejects");
+            $"What to run in each phase, after '--': 0 approves, {ContinueExitCode} wants another phase, all "
+            + $"else rejects");
         var weight = CreateNumberOption("--weight", "What the vote counts (default: 1)");
         var admit = new Option<int?>("--admit")
         {

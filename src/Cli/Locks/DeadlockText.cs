@@ -28,7 +28,8 @@ internal static class DeadlockText
         }
 
         foreach (var victim in victims.Entries.OrderByDescending(each => each.Waits))
-            yield return $"{HumanFormat.Duration(victim.Waits)} ago transaction {victim.Owner} of {LockText.NameOf(victim)} was "
+            yield return $"{HumanFormat.Duration(victim.Waits)} ago transaction {victim.Owner} of "
+                + $"{LockText.NameOf(victim)} was "
                 + $"refused '{LockText.PathOf(victim)}', because these waited for each other: {victim.Cycle}.";
     }
 

@@ -24,7 +24,8 @@ internal static class LockText
                     + (entry.IsOrphan ? " The client has ended; 'ocf lock purge' releases this orphan." : "");
         foreach (var entry in list.Entries.OrderByDescending(entry => entry.Waits))
             if (entry.Wanted is { } wanted)
-                yield return $"{NameOf(entry)} has waited {HumanFormat.Duration(entry.Waits)} for mode {NameOf(wanted)}, "
+                yield return $"{NameOf(entry)} has waited {HumanFormat.Duration(entry.Waits)} for mode "
+                    + $"{NameOf(wanted)}, "
                     + $"because {DescribeWaitReason(entry, list)}.";
     }
 

@@ -240,6 +240,7 @@ internal sealed class ConstraintsReader(
         values.Diagnostics.Error(
             _orderPlaces[index],
             Codes.Contradiction,
-            $"the order '{_orders[index].Id}' is part of a cycle, so none of its resources could start; remove one order");
+            $"the order '{_orders[index].Id}' is part of a cycle, so none of its resources could start; "
+            + $"remove one order");
     }
 }

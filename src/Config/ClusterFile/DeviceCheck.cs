@@ -48,11 +48,13 @@ internal static class DeviceCheck
         if (parameters.FixedPlug is null)
         {
             if (unmapped.Length > 0 && device.Parameters.Any(each => each.Key == HostMap.Parameter))
-                yield return $"has no plug for {unmappedNames} in '{HostMap.Parameter}', so the agent gets the name of the "
+                yield return $"has no plug for {unmappedNames} in '{HostMap.Parameter}', so the agent gets "
+                    + $"the name of the "
                     + "node; add NODE:PLUG after a ';', or limit 'targets'";
         }
         else if (unmapped.Length > 1)
-            yield return $"switches the same plug for {unmappedNames}, and so may fence the wrong node; limit 'targets' to "
+            yield return $"switches the same plug for {unmappedNames}, and so may fence the wrong node; limit "
+                + $"'targets' to "
                 + $"one node, or use '{HostMap.Parameter}' instead";
         else if (unmapped.Length < nodes.Length)
             yield return $"has both a plug and '{HostMap.Parameter}', and uses the "

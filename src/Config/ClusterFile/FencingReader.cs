@@ -42,7 +42,8 @@ internal sealed class FencingReader(
             values.Diagnostics.Warning(
                 warningPlace,
                 Codes.Unfenceable,
-                $"no device can fence {string.Join(", ", unfenceable)}: what runs there is not recovered if it is lost");
+                $"no device can fence {string.Join(", ", unfenceable)}: what runs there is not recovered "
+                + $"if it is lost");
     }
 
     public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>

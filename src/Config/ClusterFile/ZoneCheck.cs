@@ -91,7 +91,8 @@ internal static class ZoneCheck
             return null;
         return node.Zone == ""
             ? $"node '{node.Name}' lacks a 'zone', which the other members have; give it one, such as {zones[^1]}"
-            : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such as {innerZone}";
+            : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such "
+                + $"as {innerZone}";
     }
 
     /// <summary>Returns the reasons why the cluster could not obey the group's <c>quorum-scope</c>.</summary>

@@ -88,7 +88,8 @@ internal sealed class ConditionBinder
         CreateError(
             syntax,
             Codes.ConditionType,
-            $"'{syntax.Operator}' cannot compare {DescribeType(left)} ({Quote(syntax.Left)}) with {DescribeType(right)} "
+            $"'{syntax.Operator}' cannot compare {DescribeType(left)} ({Quote(syntax.Left)}) with "
+            + $"{DescribeType(right)} "
             + $"({Quote(syntax.Right)})");
 
     private ConditionNode BindName(NameSyntax syntax)

@@ -20,7 +20,8 @@ internal static class Names
         if (name.Length is 0 or > MaxLength) return $"the {kindOfName} must have 1 to {MaxLength} characters";
         var hasValidCharacters = name.All(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-');
         if (!hasValidCharacters || !char.IsAsciiLetterOrDigit(name[0]))
-            return $"'{name}' cannot be a {kindOfName}: use A-Z, a-z, 0-9, '.', '_' and '-', beginning with a letter or "
+            return $"'{name}' cannot be a {kindOfName}: use A-Z, a-z, 0-9, '.', '_' and '-', beginning "
+                + $"with a letter or "
                 + "a digit";
         return null;
     }

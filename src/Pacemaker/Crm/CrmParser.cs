@@ -76,7 +76,8 @@ internal sealed class CrmParser
         "acl_group" => CrmSettings.ParseAcl(words, "acl_group"),
         "xml" => ParseXml(words),
         _ => throw words.Keyword.Fault(
-            $"{words.Keyword.DisplayText} begins no statement of 'crm configure show'; remove the line, or end the line "
+            $"{words.Keyword.DisplayText} begins no statement of 'crm configure show'; remove the line, or "
+            + $"end the line "
             + "before it with a backslash"),
     };
 

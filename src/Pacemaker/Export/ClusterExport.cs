@@ -105,7 +105,8 @@ internal sealed class ClusterExport
             if (each.Parent is { } element
                 && !each.Value.All(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character)))
                 throw new XmlException(
-                    $"'{element.Attribute("name")?.Value ?? element.Name.LocalName}' has a control character, which XML "
+                    $"'{element.Attribute("name")?.Value ?? element.Name.LocalName}' has a control "
+                    + $"character, which XML "
                     + "cannot hold; remove it");
     }
 

@@ -117,7 +117,8 @@ internal static class ExportLosses
         }
 
         foreach (var constraint in input.TicketConstraints)
-            yield return ($"constraints.ticket.{FormatRoleAndId(constraint.Role, constraint.Resource)} needs {constraint.Ticket}", constraint.LossPolicy);
+            yield return ($"constraints.ticket.{FormatRoleAndId(constraint.Role, constraint.Resource)} needs "
+                + $"{constraint.Ticket}", constraint.LossPolicy);
         foreach (var constraint in input.Colocations)
         {
             var dependent = FormatRoleAndId(constraint.DependentRole, constraint.Dependent);
@@ -131,7 +132,8 @@ internal static class ExportLosses
 
         foreach (var constraint in input.Orders)
             yield return (
-                $"constraints.order.{constraint.FirstAction} {string.Join(" or ", constraint.Firsts)} then {constraint.ThenAction} {constraint.Then}",
+                $"constraints.order.{constraint.FirstAction} {string.Join(" or ", constraint.Firsts)} then "
+                + $"{constraint.ThenAction} {constraint.Then}",
                 $"{constraint.Kind}{(constraint.Symmetrical ? "" : ", not symmetrical")}");
 
         // A member's score for a node is attributed to its group.

@@ -36,11 +36,13 @@ internal sealed class FencingExport(ClusterConfiguration original)
         // In 'sbd create', -1 is the watchdog timeout and -4 is msgwait, both in seconds.
         foreach (var pill in original.Fencing.Where(each => each.IsPoisonPill))
             yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
-                + $"sbd -d {QuoteForShell(GetParameter(pill, "disk") ?? "")} -1 {GetTimeoutSeconds(pill) / 2} -4 {GetTimeoutSeconds(pill)} create";
+                + $"sbd -d {QuoteForShell(GetParameter(pill, "disk") ?? "")} -1 {GetTimeoutSeconds(pill) / 2} -4 "
+                + $"{GetTimeoutSeconds(pill)} create";
         var nodesWithoutTopology = original.AllNodes.Where(node =>
             original.Topology.All(level => level.Target != node) && original.LevelsOf(node).Count > 1);
         if (!nodesWithoutTopology.IsEmpty)
-            yield return $"Pacemaker may try the fence devices of {string.Join(", ", nodesWithoutTopology.Select(original.NameOf))} "
+            yield return $"Pacemaker may try the fence devices of "
+                + $"{string.Join(", ", nodesWithoutTopology.Select(original.NameOf))} "
                 + "in another order than that of the file; a 'fencing-topology' keeps it";
     }
 

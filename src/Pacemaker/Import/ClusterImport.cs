@@ -111,7 +111,8 @@ internal sealed class ClusterImport(
         var (quorum, description) = GuessQuorum(members.Count);
         ledger.AddAssumption(
             source: null, ImportImpact.Quorum,
-            $"without corosync.conf the import assumes {description}, no quorum device and Corosync's default token; give "
+            $"without corosync.conf the import assumes {description}, no quorum device and Corosync's "
+            + $"default token; give "
             + "that file too");
         return quorum;
     }
@@ -140,7 +141,8 @@ internal sealed class ClusterImport(
         if (consensus < minConsensus)
             ledger.Add(
                 _totem, "consensus", ImportImpact.Operation,
-                $"consensus became {TimeText.Write(minConsensus)}: it is at least 1.2 times the token with its coefficient");
+                $"consensus became {TimeText.Write(minConsensus)}: it is at least 1.2 times the token with its "
+                + $"coefficient");
         var join =
             _totem.ConsumeNumber("join") is { } joinMs ? TimeSpan.FromMilliseconds(joinMs) : TimingOptions.Default.Join;
         return new TimingOptions(token, consensus < minConsensus ? minConsensus : consensus, join);

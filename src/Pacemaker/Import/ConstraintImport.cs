@@ -294,7 +294,8 @@ internal sealed class ConstraintImport(
                 select pair with
                 {
                     Id =
-                        $"{FormatRolePrefix(pair.DependentRole)}{dependent.Name} with {FormatRolePrefix(pair.PrimaryRole)}{primary.Name}",
+                        $"{FormatRolePrefix(pair.DependentRole)}{dependent.Name} with "
+                        + $"{FormatRolePrefix(pair.PrimaryRole)}{primary.Name}",
                     Dependent = dependent.Id,
                     Primary = primary.Id,
                 });

@@ -93,7 +93,8 @@ internal sealed class DeviceImport(
         if (_legacy is not null)
             ledger.Add(
                 _id, _legacy.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
-                $"{path[0].Type} of {_id} became {device.Agent}: {_legacy.MissingSetup ?? "install and test that agent"}");
+                $"{path[0].Type} of {_id} became {device.Agent}: "
+                + $"{_legacy.MissingSetup ?? "install and test that agent"}");
         return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(supportedNames)];
     }
 

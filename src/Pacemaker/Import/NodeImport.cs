@@ -151,7 +151,8 @@ internal sealed class NodeImport
         if (hasNodeList)
             _ledger.Add(
                 node, ImportImpact.Quorum,
-                $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {PlaceholderAddress}");
+                $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace "
+                + $"{PlaceholderAddress}");
         else
             _ledger.Add(
                 node, ImportImpact.Setup,

@@ -130,7 +130,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         // other failure exits above 125, which makes the server give up instead of trying an abandoned timeline.
         var localFile = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
         return $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; "
-            + $"if [ -e {localFile} ]; then cp {localFile} %p; else ({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
+            + $"if [ -e {localFile} ]; then cp {localFile} %p; else "
+            + $"({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
             + "|| exit 126";
     }
 

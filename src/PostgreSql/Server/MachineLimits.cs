@@ -46,7 +46,8 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
             && ReadMemInfo("HugePages_Total") == 0;
         var availableMegabytes = (isStrict ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;
         return availableMegabytes > 0 && neededMegabytes > availableMegabytes
-            ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has {availableMegabytes} MB: "
+            ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has "
+                + $"{availableMegabytes} MB: "
                 + "lower shared_buffers"
             : null;
     }

@@ -44,7 +44,8 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
         if (context.Settings.Mode == ReplicationMode.Async) return null;
         var rows =
             query(
-                $"select value, '' from {BuildFileValueSubquery("synchronous_commit")} where value not in {SafeCommitValues}");
+                $"select value, '' from {BuildFileValueSubquery("synchronous_commit")} where value not in "
+                + $"{SafeCommitValues}");
         if (rows is [] && isPrimary)
             rows = query($"""
                 select lower(option_value), concat(' for the role ' || rolname, ' in the database ' || datname)

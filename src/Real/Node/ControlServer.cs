@@ -205,7 +205,8 @@ internal sealed class ControlServer : IDisposable
         if (isFull || nonHolders.Count >= MaxClients)
         {
             if (nonHolders.Where(each => !each.IsBusy).MinBy(each => each.LastRequestAt) is not { } longestIdle)
-                return $"the node has {sameAccessCount} connections of clients with the same rights, and each holds something "
+                return $"the node has {sameAccessCount} connections of clients with the same rights, and each "
+                    + $"holds something "
                     + "or waits for an answer; close some, or try again later";
             _sessions.Remove(longestIdle);
             longestIdle.Disconnect();

@@ -85,7 +85,8 @@ internal static class Journal
         {
             if (!TryReadBatch(file[laterOffset..], version, out var batch) || batch.Number <= lastGoodNumber) continue;
             throw new StoreFault(
-                $"{path}: damaged at byte {offset}: batch {lastGoodNumber + 1} is lost, but batch {batch.Number} at byte {laterOffset} " +
+                $"{path}: damaged at byte {offset}: batch {lastGoodNumber + 1} is lost, but batch {batch.Number} at "
+                + $"byte {laterOffset} " +
                 "is whole. The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
         }
 

@@ -46,7 +46,8 @@ internal sealed class RecordFiles : IDisposable
         var version = snapshotVersion ?? journal.Version;
         if (journal.Version != version && journal.Batches.Exists(batch => batch.Number > _lastBatchNumber))
             throw new StoreFault(
-                $"{JournalPath}: format {journal.Version} cannot continue a snapshot of format {version}; restore both files "
+                $"{JournalPath}: format {journal.Version} cannot continue a snapshot of format {version}; "
+                + $"restore both files "
                 + "from one backup");
         foreach (var batch in journal.Batches) ApplyNextBatch(batch);
         TornBytes = bytes.Length - journal.GoodLength;
@@ -217,7 +218,8 @@ internal sealed class RecordFiles : IDisposable
         if (batch.Number <= _lastBatchNumber) return;
         if (batch.Number != _lastBatchNumber + 1)
             throw new StoreFault(
-                $"{JournalPath}: batch {batch.Number} follows batch {_lastBatchNumber}: a part of the store is missing");
+                $"{JournalPath}: batch {batch.Number} follows batch {_lastBatchNumber}: a part of the "
+                + $"store is missing");
         ApplyBatch(batch);
     }
 

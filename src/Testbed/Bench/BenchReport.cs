@@ -18,8 +18,10 @@ internal static class BenchReport
         foreach (var row in rows)
             writer.WriteLine(
                 $"{row.Nodes,5}  {row.Workload,-9}  {HumanFormat.Number(row.EventsPerSecond),11}  " +
-                $"{HumanFormat.Number(row.VirtualSecondsPerSecond),11}  {FormatBytesPerEvent(row),11}  {HumanFormat.Number(row.Events),10}  " +
-                $"{HumanFormat.Duration(row.VirtualTime),12}  {HumanFormat.Duration(row.WallTime),9}{FormatRunsPerSecond(row)}");
+                $"{HumanFormat.Number(row.VirtualSecondsPerSecond),11}  {FormatBytesPerEvent(row),11}  "
+                + $"{HumanFormat.Number(row.Events),10}  " +
+                $"{HumanFormat.Duration(row.VirtualTime),12}  "
+                + $"{HumanFormat.Duration(row.WallTime),9}{FormatRunsPerSecond(row)}");
     }
 
     public static void WriteCsv(IEnumerable<BenchRow> rows, TextWriter writer) =>

@@ -34,8 +34,10 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
             output.WriteLine("Phases with known differences (see pacemaker-differences.md):");
         foreach (var (name, count) in _phasesByKnownDifference) output.WriteLine($"{count,6}  {name}");
         output.WriteLine(
-            $"{HumanFormat.Count(_scenarios, "scenario")}, {_unfinishedScenarios} unfinished; {HumanFormat.Count(_comparedPhases, "phase")} "
-            + $"compared, {_skippedPhases} not compared; {HumanFormat.Count(_unlistedDifferences, "unlisted difference")}");
+            $"{HumanFormat.Count(_scenarios, "scenario")}, {_unfinishedScenarios} unfinished; "
+            + $"{HumanFormat.Count(_comparedPhases, "phase")} "
+            + $"compared, {_skippedPhases} not compared; "
+            + $"{HumanFormat.Count(_unlistedDifferences, "unlisted difference")}");
         if (_unlistedDifferences > 0) return ExitCode.ClaimFailed;
         return _unfinishedScenarios > 0 ? ExitCode.Undecided : ExitCode.Success;
     }
@@ -118,7 +120,8 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         };
 
         string DescribeBothStacks(string textIfEmpty) =>
-            $"{(diff.Pacemaker == "" ? textIfEmpty : diff.Pacemaker)} on Pacemaker, {(diff.Ocf == "" ? textIfEmpty : diff.Ocf)} on Ocf";
+            $"{(diff.Pacemaker == "" ? textIfEmpty : diff.Pacemaker)} on Pacemaker, "
+            + $"{(diff.Ocf == "" ? textIfEmpty : diff.Ocf)} on Ocf";
 
         static string DescribeCall(RecordedCall? call) =>
             call is { Resource: "" } ? $"the fencing of {call.Node}" : $"{call?.Action} {call?.Resource}@{call?.Node}";

@@ -29,7 +29,8 @@ internal static class CampaignText
         writer.WriteLine();
         writer.WriteLine(tally.Name);
         writer.WriteLine(
-            $"  {HumanFormat.Count(tally.Runs, "run")} of {HumanFormat.Count(tally.Seeds, "seed")}: {HumanFormat.Number(tally.Held)} " +
+            $"  {HumanFormat.Count(tally.Runs, "run")} of {HumanFormat.Count(tally.Seeds, "seed")}: "
+            + $"{HumanFormat.Number(tally.Held)} " +
             $"held, {HumanFormat.Number(tally.Failed)} failed, {HumanFormat.Number(tally.Undecided)} undecided" +
             (tally.Bugs > 0 ? $", {HumanFormat.Count(tally.Bugs, "bug")} of Ocf itself" : ""));
         if (SearchOptions.Parse(report.Search).AssumedEqual is { } assumedEqual)

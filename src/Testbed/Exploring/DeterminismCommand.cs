@@ -53,7 +53,8 @@ internal static class DeterminismCommand
 
         var totalRuns = (long)runs * scenarios.Count;
         terminal.Output.WriteLine(
-            $"{HumanFormat.Count(totalRuns, "double run")} of {HumanFormat.Count(scenarios.Count, "scenario")} in two processes: " +
+            $"{HumanFormat.Count(totalRuns, "double run")} of {HumanFormat.Count(scenarios.Count, "scenario")} in two "
+            + $"processes: " +
             $"{HumanFormat.Number(differenceCount)} different");
         return differenceCount == 0 ? ExitCode.Success : ExitCode.Nondeterministic;
     }

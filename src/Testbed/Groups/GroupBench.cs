@@ -30,7 +30,8 @@ internal static class GroupBench
                 var (throughput, p50, p99) = await load.MeasureAsync(cluster, parsed.GetRequiredValue(group), stop);
                 var line = parsed.GetValue(csv)
                     ? $"{throughput},{p50.TotalMicroseconds:0},{p99.TotalMicroseconds:0}"
-                    : $"{HumanFormat.Number(throughput)} messages a second, heard after {HumanFormat.Duration(p50)} (half of them), "
+                    : $"{HumanFormat.Number(throughput)} messages a second, heard after {HumanFormat.Duration(p50)} "
+                        + $"(half of them), "
                         + $"{HumanFormat.Duration(p99)} (99 of 100)";
                 terminal.Output.WriteLine(line);
                 return ExitCode.Success;

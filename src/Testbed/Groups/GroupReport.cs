@@ -133,7 +133,8 @@ internal static class GroupReport
         // Prefer the windows with a lower p99 than Corosync's, and among them the highest rate.
         var ocf = load.Where(each => each.IsOcf).MaxBy(each => (each.P99 < corosync?.P99, each.Rate));
         if (ocf is null || corosync is null) return $"{loadCells} | | | not measured |";
-        return $"{loadCells} {corosync.Rate}/s, p99 {corosync.P99} us | {ocf.Rate}/s, p99 {ocf.P99} us | {ocf.Window} | "
+        return $"{loadCells} {corosync.Rate}/s, p99 {corosync.P99} us | {ocf.Rate}/s, p99 {ocf.P99} us | "
+            + $"{ocf.Window} | "
             + $"{FormatRateRatio(ocf, corosync)} |";
     }
 

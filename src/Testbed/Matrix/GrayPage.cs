@@ -43,8 +43,10 @@ internal static class GrayPage
             """);
         foreach (var row in rows)
             page.WriteLine(
-                $"| {row.Cell.Name} | {row.WorstSeed} | {FormatSeconds(row.GetFailoverPercentile(50))} | {FormatSeconds(row.GetFailoverPercentile(99))} " +
-                $"| {FormatSeconds(row.GetFailoverPercentile(100))} | {FormatSeconds(row.GetFailoverPercentile(99) - row.Baseline)} | {row.MaxViewCount} " +
+                $"| {row.Cell.Name} | {row.WorstSeed} | {FormatSeconds(row.GetFailoverPercentile(50))} | "
+                + $"{FormatSeconds(row.GetFailoverPercentile(99))} " +
+                $"| {FormatSeconds(row.GetFailoverPercentile(100))} | "
+                + $"{FormatSeconds(row.GetFailoverPercentile(99) - row.Baseline)} | {row.MaxViewCount} " +
                 $"| {HumanFormat.Count(row.HealthyFencedRuns, "run")} | {row.MissedRequirements} |");
     }
 

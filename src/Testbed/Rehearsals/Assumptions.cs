@@ -97,10 +97,12 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         {
             if (device.IsWatchdog)
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
-                    + $"wait {HumanFormat.ExactDuration(device.Timeout)} for the watchdog of a lost node, which always fires. "
+                    + $"wait {HumanFormat.ExactDuration(device.Timeout)} for the watchdog of a lost node, which "
+                    + $"always fires. "
                     + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
             else if (device.AgentDelay is { Ticks: > 0 } delay)
-                yield return $"{device.Id}: the agent sleeps for its 'delay' of {HumanFormat.ExactDuration(delay)} before it fences.";
+                yield return $"{device.Id}: the agent sleeps for its 'delay' of {HumanFormat.ExactDuration(delay)} "
+                    + $"before it fences.";
         }
 
         if (configuration.Fencing.Any(DeviceKinds.NeedsNetwork))

@@ -21,7 +21,8 @@ internal sealed record Rehearsal(
 
     public string SizeText => $"{HumanFormat.Count(Source.Cluster.AllNodes.Count, "node")}, "
         + $"{HumanFormat.Count(Source.Cluster.Fencing.Count, "fence device")}, "
-        + $"token {HumanFormat.ExactDuration(Source.Cluster.Timing.Token)}, {HumanFormat.Count(Runs, "run")} with seeds {Seeds}";
+        + $"token {HumanFormat.ExactDuration(Source.Cluster.Timing.Token)}, {HumanFormat.Count(Runs, "run")} with "
+        + $"seeds {Seeds}";
 
     public IReadOnlyList<DoctorFinding> DoctorFindings { get; private init; } = [];
 

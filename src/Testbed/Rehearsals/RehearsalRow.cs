@@ -149,7 +149,8 @@ internal sealed class RehearsalRow(
         ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
         ("death", _) when service.MonitorIntervalOf(member) > TimeSpan.FromHours(1) =>
-            $"The monitor of {member.Id} runs only every {HumanFormat.Duration(service.MonitorIntervalOf(member))}, so the failure "
+            $"The monitor of {member.Id} runs only every {HumanFormat.Duration(service.MonitorIntervalOf(member))}, "
+            + $"so the failure "
             + "goes unnoticed.",
         ("stop", _) when WorstOutage is { WasFenced: false } =>
             "Its stop fails and its node is not fenced, so it may still run there and cannot start elsewhere.",

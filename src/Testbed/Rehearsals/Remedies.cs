@@ -329,7 +329,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         earlyDevices.RemoveAll(each => each.Timeout <= timeout);
         if (earlyDevices.Count > 0)
             yield return DeviceRemedy(
-                $"give {Rehearsal.FormatList(earlyDevices.Select(each => each.Id))} 'timeout: {TimeText.Write(timeout)}', "
+                $"give {Rehearsal.FormatList(earlyDevices.Select(each => each.Id))} 'timeout: "
+                + $"{TimeText.Write(timeout)}', "
                 + "if a test shows that this is enough", earlyDevices, id => new Fix.DeviceTimeout(id, timeout),
                 device => device with { Timeout = timeout });
     }

@@ -23,7 +23,8 @@ internal sealed class TraceReplay(string path, RunTrace trace, Terminal terminal
     {
         if (trace.Program != BuildIdentity.Identity)
             terminal.Error.WriteLine(
-                $"{path}: recorded by {trace.Program}; this is {BuildIdentity.Identity}, and may make another run of it");
+                $"{path}: recorded by {trace.Program}; this is {BuildIdentity.Identity}, and may make "
+                + $"another run of it");
         var read = ScenarioReader.Read(trace.Text, trace.FileName);
         InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
         var scenario = read.Value
@@ -53,12 +54,14 @@ internal sealed class TraceReplay(string path, RunTrace trace, Terminal terminal
         var search = trace.Search == "" ? "" : $" {trace.Search}";
         _output.WriteLine($"{scenario.Name}, seed {trace.Seed}{search}, recorded from {trace.FileName}");
         _output.WriteLine(
-            $"the same run: {HumanFormat.Count(trace.Choices.Choices, "choice")}, {HumanFormat.Count(run.Events, "event")}, "
+            $"the same run: {HumanFormat.Count(trace.Choices.Choices, "choice")}, "
+            + $"{HumanFormat.Count(run.Events, "event")}, "
             + $"trace hash {SimulatedRun.FormatHash(run.TraceHash)}");
         if (run.Bug != "")
             _output.WriteLine(terminal.ColorFailure($"  a bug of Ocf ends it: {run.Bug.Split('\n')[0]}"));
         foreach (var claim in SimulatedRun.ToClaimOutcomes(run).Where(claim => claim.Verdict == Verdict.Failed))
             _output.WriteLine(
-                $"  {terminal.ColorFailure("FAILED")}  {claim.Id} at {HumanFormat.RunTime(claim.At)}: {claim.Explanation}");
+                $"  {terminal.ColorFailure("FAILED")}  {claim.Id} at {HumanFormat.RunTime(claim.At)}: "
+                + $"{claim.Explanation}");
     }
 }

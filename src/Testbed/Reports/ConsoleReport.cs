@@ -49,7 +49,8 @@ internal sealed class ConsoleReport(Terminal terminal)
     private void WriteShort(ScenarioReport scenario)
     {
         _out.WriteLine(
-            $"{FormatVerdict(scenario.Verdict)}  {scenario.Name}: {FormatTimes(scenario)}, {FormatSeedsAndHash(scenario)}");
+            $"{FormatVerdict(scenario.Verdict)}  {scenario.Name}: {FormatTimes(scenario)}, "
+            + $"{FormatSeedsAndHash(scenario)}");
         if (scenario.Note != "") _out.WriteLine($"        {scenario.Note}");
         foreach (var claim in scenario.Claims)
         {
@@ -127,7 +128,8 @@ internal sealed class ConsoleReport(Terminal terminal)
         if (scenario.World != ScenarioReport.Simulated)
             return $"{HumanFormat.Duration(scenario.WallTime)} on real nodes";
         var speed = scenario.WallTime > TimeSpan.Zero ? scenario.VirtualTime / scenario.WallTime : 0;
-        return $"virtual {HumanFormat.Duration(scenario.VirtualTime)} in wall {HumanFormat.Duration(scenario.WallTime)} " +
+        return $"virtual {HumanFormat.Duration(scenario.VirtualTime)} in wall "
+            + $"{HumanFormat.Duration(scenario.WallTime)} " +
             $"({HumanFormat.Number((long)speed)} times real time), {HumanFormat.Count(scenario.Events, "event")}";
     }
 

@@ -34,7 +34,8 @@ internal static class JudgementText
         orderby each.Value.Runs descending
         select counts.Runs == 1
             ? $"exemption {each.Key}"
-            : $"exemption {each.Key} in {HumanFormat.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
+            : $"exemption {each.Key} in {HumanFormat.Count(each.Value.Runs, "run")}, first with seed "
+                + $"{each.Value.FirstSeed}";
 
     /// <summary>Writes one line for each remark, marked as a failure if remarks count as such.</summary>
     /// <param name="areFailures">True under <c>--strict</c>.</param>

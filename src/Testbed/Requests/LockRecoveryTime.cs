@@ -60,7 +60,8 @@ internal static class LockRecoveryTime
         }
 
         return $"The master of {HumanFormat.Number(lockCount)} locks was killed. The other nodes had a new view after "
-            + $"{HumanFormat.Duration(newViewAfter)}, and granted\nlocks again {HumanFormat.Duration(grantedAfter - newViewAfter)} later, with "
+            + $"{HumanFormat.Duration(newViewAfter)}, and granted\nlocks again "
+            + $"{HumanFormat.Duration(grantedAfter - newViewAfter)} later, with "
             + $"{HumanFormat.Duration(cpuTime)} of processor time. No lock was lost. Fencing is not included.";
     }
 }

@@ -25,7 +25,8 @@ internal static class RequestsReport
         writer.WriteLine("|---|---|---|---|---|");
         foreach (var row in rows)
             writer.WriteLine(
-                $"| {row.Name} | {HumanFormat.Number(row.Rate)} | {FormatMicroseconds(row.Median)} | {FormatMicroseconds(row.Percentile99)} | " +
+                $"| {row.Name} | {HumanFormat.Number(row.Rate)} | {FormatMicroseconds(row.Median)} | "
+                + $"{FormatMicroseconds(row.Percentile99)} | " +
                 $"{FormatMicroseconds(row.Worst)} |");
     }
 

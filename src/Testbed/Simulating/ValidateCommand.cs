@@ -22,7 +22,8 @@ internal static class ValidateCommand
 
     private static string DescribeSize(Scenario scenario) =>
         $"{DescribeNodes(scenario)}, {HumanFormat.Count(scenario.Steps.Count, "step")}, " +
-        $"{HumanFormat.Count(scenario.Expect.Claims.Count, "claim")}, {HumanFormat.Count((long)scenario.Seeds.Count, "seed")}";
+        $"{HumanFormat.Count(scenario.Expect.Claims.Count, "claim")}, "
+        + $"{HumanFormat.Count((long)scenario.Seeds.Count, "seed")}";
 
     private static string DescribeNodes(Scenario scenario) => scenario.Drawn is { } generated
         ? $"{generated.LeastNodes} to {generated.MostNodes} nodes"

@@ -57,7 +57,8 @@ internal static class TimelineText
             text += $"; of the heartbeats, one in {columns.KeepEvery} is on this page";
         if (columns.OmittedBefore > 0)
             text +=
-                $"; of what came before {HumanFormat.RunTime(new TimeSpan(columns.OmittedBefore))} only bands and key events are";
+                $"; of what came before {HumanFormat.RunTime(new TimeSpan(columns.OmittedBefore))} only bands and "
+                + $"key events are";
         if (run.Recording.IsCutShort) text += "; the run was too long to be recorded to its end";
         return Encode(text);
     }

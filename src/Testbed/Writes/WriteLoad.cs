@@ -36,7 +36,8 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
         long[] sorted = [.. _latencies.Order()];
         string LatencyAt(int percentile) =>
             $"{new TimeSpan(LimitJudge.Percentile(sorted, percentile)).TotalMilliseconds:F1}";
-        return $"| {store.Name} | {HumanFormat.Number(Rate)} | {HumanFormat.Number(_rates.Min())} to {HumanFormat.Number(_rates.Max())} "
+        return $"| {store.Name} | {HumanFormat.Number(Rate)} | {HumanFormat.Number(_rates.Min())} to "
+            + $"{HumanFormat.Number(_rates.Max())} "
             + $"| {LatencyAt(50)} ms | {LatencyAt(99)} ms | {_serverTime.TotalMicroseconds / sorted.Length:F0} us "
             + $"| {_clientTime.TotalMicroseconds / sorted.Length:F0} us |";
     }

@@ -21,7 +21,8 @@ internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset 
                 each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLossWindow);
         var shownCount = Math.Max(MinShown, loss.Index + 1);
         Html earlierEvents =
-            $"<details><summary>{rows.Count - shownCount} earlier</summary>{RenderList(rows.Skip(shownCount))}</details>";
+            $"<details><summary>{rows.Count - shownCount} "
+            + $"earlier</summary>{RenderList(rows.Skip(shownCount))}</details>";
         return Html.If(rows.Count > 0, $"""
             <section id="events"><h2>Events</h2>
             {RenderList(rows.Take(shownCount))}{Html.If(rows.Count > shownCount, earlierEvents)}</section>

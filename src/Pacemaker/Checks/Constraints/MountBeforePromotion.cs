@@ -48,7 +48,8 @@ internal static class MountBeforePromotion
             $"{remedyPrefix} <rsc_order first=\"{disk.Id}\" first-action=\"promote\" then=\"{mountUnit.Id}\" "
             + "then-action=\"start\"/>");
         return mistake.WithClusterFileRemedy(
-            $"{remedyPrefix} 'order: promote {disk.IdInClusterFile} then start {mountUnit.IdInClusterFile}' under 'constraints'");
+            $"{remedyPrefix} 'order: promote {disk.IdInClusterFile} then start {mountUnit.IdInClusterFile}' under "
+            + $"'constraints'");
     }
 
     private static string DeviceOf(ModelResource mount) => mount.Parameter("device") ?? "";

@@ -47,7 +47,8 @@ internal static class ShortTimeout
             || actualMs >= recommendedMs) return null;
         return Mistake.Warning(
                 new(resource) { Operation = operation, Attribute = "timeout" },
-                $"{action} of '{resource.Id}' may take {FormatSeconds(actualMs)}, and its agent asks for {FormatSeconds(recommendedMs)}",
+                $"{action} of '{resource.Id}' may take {FormatSeconds(actualMs)}, and its agent asks for "
+                + $"{FormatSeconds(recommendedMs)}",
                 operation is null
                     ? $"add <op name=\"{action}\" interval=\"0\" timeout=\"{FormatSeconds(recommendedMs)}\"/>"
                     : $"set timeout=\"{FormatSeconds(recommendedMs)}\"")

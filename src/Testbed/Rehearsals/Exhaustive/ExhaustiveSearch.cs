@@ -136,14 +136,16 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
                 yield return "the moments at which the members vote on a view or install it, to the first";
         }
 
-        yield return $"all durations of a single fault beyond {HumanFormat.Duration(space.Waits.Busy)} without a change";
+        yield return $"all durations of a single fault beyond {HumanFormat.Duration(space.Waits.Busy)} "
+            + $"without a change";
         yield return $"all other waits beyond {HumanFormat.Duration(space.Waits.Up)} without a change, or beyond "
             + $"{HumanFormat.Duration(space.Waits.Down)} while a service is down";
         if (space.Cluster.Original.AllNodes.Count > FaultCatalog.MaxNodesForAllSplits)
             yield return "all splits with several nodes on each side, to that into the first and the second half";
         var twins = faults.Count(each => each.SameAs is not null);
         if (twins > 0)
-            yield return $"{HumanFormat.Count(twins, "first fault")}, to the same fault of a neighbour that is configured "
+            yield return $"{HumanFormat.Count(twins, "first fault")}, to the same fault of a neighbour that "
+                + $"is configured "
                 + "alike and runs the same";
     }
 }

@@ -326,7 +326,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         if (all.Where(node => Stage.Acts.HasBooted(node) && !facts.IsUp(node)) is { IsEmpty: false } withoutDaemon)
             ExecuteStep(
                 new Restart(NodeSelector.Of(withoutDaemon), SpanDistribution.Zero) { JoinTimeout = PollInterval },
-                $"restart: {{node: {FormatNodeList(withoutDaemon)}, down-for: 0s, join-timeout: {TimeText.Write(PollInterval)}}}");
+                $"restart: {{node: {FormatNodeList(withoutDaemon)}, down-for: 0s, join-timeout: "
+                + $"{TimeText.Write(PollInterval)}}}");
     }
 
     private string FormatNodeList(NodeSet nodes) => $"[{string.Join(", ", nodes.Select(Stage.Cluster.NameOf))}]";

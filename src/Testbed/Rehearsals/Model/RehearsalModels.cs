@@ -108,7 +108,8 @@ internal sealed class RehearsalModels
             : [AgentAction.Start, AgentAction.Stop];
         if (actions.All(action => history.Contains(ActionName(action)))) basis = TimeBasis.Measured;
         var times = actions.Select(action =>
-            $"{ActionName(action)} {Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
+            $"{ActionName(action)} "
+            + $"{Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
         var needsOwnModel = history.Count > 0 || model.Attributes.Count > 0
             || _sources.GetValueOrDefault(resource.Agent, source) != source;

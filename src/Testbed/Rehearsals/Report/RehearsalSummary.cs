@@ -71,7 +71,8 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
         var hidden = rows[shown.Count..];
         if (hidden.Count > 0)
-            yield return $"  and {HumanFormat.Count(hidden.Count, "more service")}, {hidden.Count(report.Fails)} failing";
+            yield return $"  and {HumanFormat.Count(hidden.Count, "more service")}, "
+                + $"{hidden.Count(report.Fails)} failing";
     }
 
     private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) => rows
