@@ -46,6 +46,7 @@ internal sealed class ControlServer : IDisposable
     private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
     private readonly string _path;
+    private readonly RealNode _node;
     private readonly ControlCommands _commands;
     private readonly UnixListener _listener;
     private readonly Action<string>? _warn;
@@ -56,12 +57,14 @@ internal sealed class ControlServer : IDisposable
     private long _nextWarningAt;
 
     /// <param name="warn">Receives warnings about refused clients, and about a socket file that was removed.</param>
-    public ControlServer(string path, ControlCommands commands, PeerAccess access, Action<string>? warn = null)
+    public ControlServer(
+        string path, RealNode node, ControlCommands commands, PeerAccess access, Action<string>? warn = null)
     {
         if (System.Text.Encoding.UTF8.GetByteCount(path) > MaxPath)
             throw new ConfigurationFault(
                 $"{path}: a socket's path has at most {MaxPath} bytes; name a shorter one with --socket");
         _path = path;
+        _node = node;
         _commands = commands;
         _access = access;
         _warn = warn;
@@ -171,7 +174,8 @@ internal sealed class ControlServer : IDisposable
                 var user = PeerAccess.GetUser(client);
                 lock (_sessions)
                 {
-                    var session = new ControlSession(client, user, _access.GetAccess(user), _commands, _stopping.Token);
+                    var session =
+                        new ControlSession(client, user, _access.GetAccess(user), _node, _commands, _stopping.Token);
                     if (Admit(session, client) is { } why) Refuse(client, why);
                     else _ = Task.Run(() => ServeAsync(session));
                 }

@@ -1,29 +1,23 @@
 using System.Net.Sockets;
-using System.Text.Json;
-using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
 
 /// <summary>
-/// Serves one connection to the control socket. The client uses either JSON lines or binary frames
-/// (<see cref="ClientSession"/>). Line length is limited, and a client that does not read is disconnected, so no client
-/// can make the node use unbounded memory.
+/// Serves one connection to the control socket. The client uses either binary frames
+/// (<see cref="ClientSession"/>) or the JSON lines of earlier releases (<see cref="JsonLineSession"/>).
 /// </summary>
 /// <param name="access">The rights of the client's user, or null if it has none.</param>
 internal sealed class ControlSession(
-    Socket client, PeerUser user, ClientAccess? access, ControlCommands commands, CancellationToken stopping)
+    Socket client, PeerUser user, ClientAccess? access, RealNode node, ControlCommands commands,
+    CancellationToken stopping)
 {
-    public const int MaxLine = 4096;
-
-    /// <summary>The line limit for administrators, whose requests may contain a whole cluster file.</summary>
-    private const int MaxAdministratorLine = 2 * StateLimits.Value;
-
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _sessionEnd = new();
     private ProgramCalls? _calls;
+    private JsonLineSession? _jsonLines;
 
     public PeerUser User => user;
 
@@ -36,7 +30,7 @@ internal sealed class ControlSession(
     public long LastRequestAt { get; private set; } = Environment.TickCount64;
 
     /// <summary>Whether the client is waiting for an answer, and so must not be evicted.</summary>
-    public bool IsBusy { get; private set; }
+    public bool IsBusy => _jsonLines?.IsBusy == true;
 
     /// <summary>Serves the client until it disconnects or is evicted.</summary>
     public async Task ServeAsync()
@@ -47,13 +41,12 @@ internal sealed class ControlSession(
             await using var stream = new NetworkStream(client, ownsSocket: true);
             if (await UsesBinaryFramesAsync().ConfigureAwait(false))
             {
-                await commands.ServeClientAsync(client, access, OnRequest, _sessionEnd.Token).ConfigureAwait(false);
+                await node.Clients.ServeAsync(client, access, OnRequest, _sessionEnd.Token).ConfigureAwait(false);
                 return;
             }
 
-            var lines = new LineReader(stream, access >= ClientAccess.Administer ? MaxAdministratorLine : MaxLine);
-            while (await ReadAsync(lines).ConfigureAwait(false) is { } line)
-                await HandleAsync(stream, Parse(line)).ConfigureAwait(false);
+            _jsonLines = new JsonLineSession(client, access, commands, () => OnRequest(calls: null), stopping);
+            await _jsonLines.ServeAsync(stream).ConfigureAwait(false);
         }
         catch (Exception fault) when (
             fault is IOException or SocketException or OperationCanceledException or ObjectDisposedException
@@ -75,7 +68,7 @@ internal sealed class ControlSession(
     /// </summary>
     private async Task<bool> UsesBinaryFramesAsync()
     {
-        using var watched = commands.Watch(client, _sessionEnd.Token);
+        using var watched = new WatchedSocket(node.Pump.Poller, client, _sessionEnd.Token);
         var readable = watched.WhenReadableAsync().WaitAsync(Timeout);
         // The wait completes on the node's thread, which must not be used to serve JSON lines. So first wait without
         // throwing, and then await the completed task again to move to the thread pool and throw any exception.
@@ -91,61 +84,5 @@ internal sealed class ControlSession(
     {
         _calls = calls;
         LastRequestAt = Environment.TickCount64;
-    }
-
-    private async Task HandleAsync(Stream stream, ControlRequest? request)
-    {
-        OnRequest(calls: null);
-        var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
-        var isAllowed = access >= needed; // False for a user without rights (null).
-        if (!isAllowed)
-        {
-            await AnswerAsync(stream, new ControlAnswer(ProgramCalls.NotAllowed)).ConfigureAwait(false);
-            return;
-        }
-
-        if (request?.Do == "watch")
-        {
-            // Send the status now and after every change, until the client disconnects.
-            await foreach (var status in commands.WatchAsync(stopping).ConfigureAwait(false))
-                await AnswerAsync(stream, new ControlAnswer(Status: status)).ConfigureAwait(false);
-            return;
-        }
-
-        IsBusy = true;
-        var answer = request is null
-            ? new ControlAnswer("not a request: one JSON object a line, with 'do'")
-            : await commands.ExecuteAsync(request, PeerAccess.Describe(client)).ConfigureAwait(false);
-        await AnswerAsync(stream, answer).ConfigureAwait(false);
-        IsBusy = false;
-    }
-
-    /// <summary>Returns null if the line is not a JSON object with a verb.</summary>
-    private static ControlRequest? Parse(byte[] line)
-    {
-        try
-        {
-            var request = JsonSerializer.Deserialize(line, ControlJson.Default.ControlRequest);
-            return request?.Do is null ? null : request;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-
-    private async Task<byte[]?> ReadAsync(LineReader lines)
-    {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        timeout.CancelAfter(Timeout);
-        return await lines.ReadAsync(timeout.Token).ConfigureAwait(false);
-    }
-
-    private async Task AnswerAsync(Stream stream, ControlAnswer answer)
-    {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        timeout.CancelAfter(Timeout);
-        var bytes = JsonSerializer.SerializeToUtf8Bytes(answer, ControlJson.Default.ControlAnswer);
-        await stream.WriteAsync((byte[])[.. bytes, (byte)'\n'], timeout.Token).ConfigureAwait(false);
     }
 }

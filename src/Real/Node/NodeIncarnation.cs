@@ -97,11 +97,12 @@ internal sealed class NodeIncarnation(
         await node.CheckAgentsAsync().ConfigureAwait(false);
         var port = new ClusterFilePort(options, parseFile, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
-        var commands = new ControlCommands(node, events, () => port.ReportedConfiguration, parseFile);
+        var commands = new ControlCommands(node, events, () => port.ReportedConfiguration, ParseChange);
         node.Clients.WriteCib = options.WriteCib;
         node.Clients.WriteConfiguredCib = options.WriteConfiguredCib;
         using var control = new ControlServer(
-            nodeOptions.Socket, commands, CreateAccessRules(settings.Access, log), why => log.Warning("clients", why));
+            nodeOptions.Socket, node, commands, CreateAccessRules(settings.Access, log),
+            why => log.Warning("clients", why));
         SubscribeToEvents(node, events, port, log);
         WatchFenceAgents(node, port, unfencing, log);
         port.Installed += access =>
@@ -117,7 +118,7 @@ internal sealed class NodeIncarnation(
         node.Start();
         _ = port.FollowHostNamesAsync();
         _ = Task.Run(port.WatchFileAsync);
-        signals.SetHandler(count => OnStopSignal(count, log, commands));
+        signals.SetHandler(count => OnStopSignal(count, log, node));
         var ownAddresses = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {data.Location}");
         SystemdNotifier.NotifyReady($"node {name} of cluster {configuration.Name}");
@@ -160,7 +161,7 @@ internal sealed class NodeIncarnation(
     private RealNodePlace CreateNodeOptions(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
         new(data.Location, endPoints, key)
         {
-            Socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock"),
+            Socket = options.ControlSocket ?? Path.Combine(ClientFrames.SocketFolder, name + ".sock"),
             AgentRoot = options.AgentRoot,
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
@@ -285,20 +286,25 @@ internal sealed class NodeIncarnation(
         await control.WaitForAnswersAsync().ConfigureAwait(false);
     }
 
+    private ClusterConfiguration? ParseChange(string text) =>
+        ConfigurationChange.Parse(text) is { } change ? parseFile(change.File, "").Cluster : null;
+
     private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
 
     /// <summary>The first signal starts a clean stop, and a further one ends the node at once.</summary>
-    private void OnStopSignal(int count, NodeLog log, ControlCommands commands)
+    private void OnStopSignal(int count, NodeLog log, RealNode node)
     {
-        if (count == 1) StopCleanly(log, commands);
+        if (count == 1) StopCleanly(log, node);
         else StopImmediately(log);
     }
 
-    private void StopCleanly(NodeLog log, ControlCommands commands)
+    private void StopCleanly(NodeLog log, RealNode node)
     {
         log.Notice("stop", "asked to stop: moving managed resources away and leaving the cluster");
         SystemdNotifier.NotifyStopping();
-        commands.Leave(options.StopTimeout);
+        // No client can veto a forced leave. Posted as a client's request, it never overtakes an earlier lock release.
+        var leave = new OperatorCommand(OperatorAction.Leave, node.Self, Resource: 0);
+        node.Pump.PostClientRequest(leave with { IsForced = true, Patience = options.StopTimeout });
         _ = Task.Delay(options.StopTimeout).ContinueWith(
             _ =>
             {

@@ -29,9 +29,8 @@ internal sealed class LocalNode : IDisposable
         var key = ClusterKey.FromSecret(new byte[32], "c");
         var place = new RealNodePlace(_folder.At("data"), LoopbackCluster.AnyPort, key);
         _node = new RealNode(cluster, new NodeId(0), place, events);
-        var commands = new ControlCommands(
-            _node, events, () => new([], cluster.Agreed), (_, _) => new NodeSettings(cluster, "", "", new(), []));
-        _server = new ControlServer(Socket, commands, new PeerAccess(access ?? new AccessOptions()));
+        var commands = new ControlCommands(_node, events, () => new([], cluster.Agreed), _ => cluster);
+        _server = new ControlServer(Socket, _node, commands, new PeerAccess(access ?? new AccessOptions()));
         GiveFile(_node);
         _node.Start();
         return this;

@@ -1,7 +1,7 @@
-using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Threading.Channels;
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -27,27 +27,20 @@ internal sealed class ControlCommands
 
     private readonly RealNode _node;
     private readonly NodeEvents _events;
-    private readonly Func<byte[], string, NodeSettings> _parseFile;
+    private readonly Func<string, ClusterConfiguration?> _parseChange;
     private readonly Func<NextConfiguration> _running;
 
     /// <param name="running">The cluster file that the node runs.</param>
-    /// <param name="parseFile">Reads another cluster file.</param>
+    /// <param name="parseChange">Returns the cluster of a stored change, or null if the change is invalid.</param>
     public ControlCommands(
-        RealNode node, NodeEvents events, Func<NextConfiguration> running, Func<byte[], string, NodeSettings> parseFile)
+        RealNode node, NodeEvents events, Func<NextConfiguration> running,
+        Func<string, ClusterConfiguration?> parseChange)
     {
-        _parseFile = parseFile;
+        _parseChange = parseChange;
         _node = node;
         _running = running;
         _events = events;
     }
-
-    /// <summary>Registers a socket with the node's poller, in the same way as a client's socket.</summary>
-    public WatchedSocket Watch(Socket client, CancellationToken ending) => new(_node.Pump.Poller, client, ending);
-
-    /// <summary>Serves a connection whose client uses binary frames instead of JSON lines.</summary>
-    public Task ServeClientAsync(
-        Socket client, ClientAccess? access, Action<ProgramCalls> onRequest, CancellationToken stopping) =>
-        _node.Clients.ServeAsync(client, access, onRequest, stopping);
 
     /// <summary>Executes a request. A verb that begins with "foresee" only previews its effect.</summary>
     /// <param name="caller">The description of the client's user.</param>
@@ -90,13 +83,6 @@ internal sealed class ControlCommands
             _events.Changed -= OnChanged;
         }
     }
-
-    /// <summary>
-    /// Requests a clean stop of this node, which no client can veto. The request never overtakes an earlier lock
-    /// release.
-    /// </summary>
-    public void Leave(TimeSpan timeout) => _node.Pump.PostClientRequest(
-        new OperatorCommand(OperatorAction.Leave, _node.Self, Resource: 0) { IsForced = true, Patience = timeout });
 
     /// <summary>Answers with the configuration that the node runs.</summary>
     private static ControlAnswer Send(NextConfiguration running) =>
@@ -191,9 +177,7 @@ internal sealed class ControlCommands
     /// <summary>Previews a new cluster file: the resources that can reload, or the steps that it would cause.</summary>
     private async Task<ControlAnswer> PreviewChangeAsync(ControlRequest request)
     {
-        if (ConfigurationChange.Parse(request.Change ?? "") is not { } parsed
-            || _parseFile(parsed.File, "").Cluster is not { } next)
-            return new ControlAnswer("that is no cluster file");
+        if (_parseChange(request.Change ?? "") is not { } next) return new ControlAnswer("that is no cluster file");
         if (request.Do == "reloadable")
             return new ControlAnswer(Steps: await _node.FindReloadableAsync(next).ConfigureAwait(false));
         // The answer is not needed. Asking for the status makes the node gather the reports of all members.
