@@ -1,5 +1,4 @@
 using Ocf.Kernel;
-using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -31,17 +30,23 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         var kind = OperatorActionKind.Of(action);
         var subjectKind = kind.Subject;
         var nodeName =
-            subjectKind is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : null;
+            subjectKind is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : "";
         var resourceId = subjectKind switch
         {
-            OperatorSubject.Node => null,
+            OperatorSubject.Node => "",
             OperatorSubject.Resource => Aliases.In(lab.Deployed, lab.Cluster.Resources[subject].Id),
             _ => Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[subject].Id),
         };
-        var request =
-            new ControlRequest(kind.Word, nodeName, resourceId, Force: action == OperatorAction.Leave).For(lifetime);
+        // A scenario's leave cannot be vetoed, and its move stays in force even if it cannot happen at once.
+        var isForced = action is OperatorAction.Leave or OperatorAction.Move;
+        var order = new OrderGiven(
+            action, nodeName, resourceId, Timeout, IsToBeCarriedOut: true, Lifetime: lifetime, IsForced: isForced,
+            IsForAnyLife: true);
         var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);
-        _ = AskAsync(subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode(), request, text);
+        var preferred = subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode();
+        _ = AskAsync(preferred, text, contact => contact.RunningProgram.IsEarlierRelease
+            ? JsonLineCommands.SendAsync(contact.ControlSocket, order, shutdown)
+            : DeclaredCommands.SendAsync(contact.ControlSocket, order, shutdown));
     }
 
     /// <summary>
@@ -49,8 +54,10 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
     /// </summary>
     public void Command(NodeId node, Message command)
     {
-        if (lab[node].DaemonProcessId != 0)
-            _ = AskAsync(lab[node], ControlRequest.Tell(command), command.GetType().Name);
+        if (lab[node].DaemonProcessId == 0) return;
+        _ = AskAsync(
+            lab[node], command.GetType().Name,
+            contact => JsonLineCommands.SendMessageAsync(contact.ControlSocket, command, shutdown));
     }
 
     // Prefer a quorate node, because the others only store an operator's command and do not carry it out.
@@ -58,7 +65,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
     /// <summary>Sends a request to the preferred node, or another if that is down, and reports the outcome.</summary>
-    private async Task AskAsync(LabNode preferred, ControlRequest request, string text)
+    private async Task AskAsync(LabNode preferred, string text, Func<LabNode, Task<CommandResult?>> send)
     {
         var contactNode = preferred;
         if (preferred.DaemonProcessId == 0)
@@ -66,23 +73,12 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         Interlocked.Increment(ref _pendingCount);
         try
         {
-            using var client =
-                await ControlClient.ConnectAsync(contactNode.ControlSocket, shutdown).ConfigureAwait(false);
-            if (client is null)
-            {
-                Report(CommandStory.NoEffect(text, $"{contactNode.Name} does not listen"));
-                return;
-            }
-
-            var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, shutdown);
-            lab.Loop.Post(
-                () => lab.Loop
-                    .After(Timeout + Grace, () => CheckAnswered(answer, contactNode, request, wasPaused: false)));
-            var controlAnswer = await answer.ConfigureAwait(false);
-            var outcome = controlAnswer.Outcome
-                ?? (controlAnswer.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
-            Report(CommandStory.Of(
-                text, outcome, controlAnswer.Error ?? "", controlAnswer.WasSoAlready, controlAnswer.Shortfall));
+            var answer = send(contactNode);
+            void Check() => CheckAnswered(answer, contactNode, text, wasPaused: false);
+            lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, Check));
+            Report(await answer.ConfigureAwait(false) is { } result
+                ? CommandStory.Of(text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
+                : CommandStory.NoEffect(text, $"{contactNode.Name} does not listen"));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
@@ -101,12 +97,12 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
 
     /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>
     /// <param name="wasPaused">Whether the node was paused at the previous check.</param>
-    private void CheckAnswered(Task answer, LabNode contactNode, ControlRequest request, bool wasPaused)
+    private void CheckAnswered(Task answer, LabNode contactNode, string text, bool wasPaused)
     {
         if (answer.IsCompleted) return;
         if (wasPaused || contactNode.IsPaused)
-            lab.Loop.After(Grace, () => CheckAnswered(answer, contactNode, request, contactNode.IsPaused));
+            lab.Loop.After(Grace, () => CheckAnswered(answer, contactNode, text, contactNode.IsPaused));
         else
-            FirstMissedAnswer ??= $"{contactNode.Name} has not answered in time to the command '{request.Do}'";
+            FirstMissedAnswer ??= $"{contactNode.Name} has not answered in time to the command '{text}'";
     }
 }

@@ -11,6 +11,8 @@ internal sealed record LabProgram(string Command, int NewestLevel, string Remark
     /// <summary>The program of this version.</summary>
     public static LabProgram Current { get; } = new(InstalledPrograms.Node, ProtocolLevel.Newest);
 
+    public bool IsEarlierRelease => Command != Current.Command;
+
     public string QuotedCommand => LabShell.Quote(Command);
 
     /// <summary>The program with which the nodes of a scenario begin.</summary>
@@ -23,7 +25,7 @@ internal sealed record LabProgram(string Command, int NewestLevel, string Remark
     /// </summary>
     public string NodeCommand(string arguments)
     {
-        var isLevelCapped = Command == Current.Command && NewestLevel < Current.NewestLevel;
+        var isLevelCapped = !IsEarlierRelease && NewestLevel < Current.NewestLevel;
         return $"{QuotedCommand} {arguments}" + (isLevelCapped ? $" --max-protocol-level {NewestLevel}" : "");
     }
 }
