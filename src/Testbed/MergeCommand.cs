@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim merge</c>: puts the results of all shards of a campaign together. The report is the one that a single

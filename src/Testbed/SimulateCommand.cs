@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf sim</c>: the parent of the commands that use the simulator.</summary>
 internal static class SimulateCommand

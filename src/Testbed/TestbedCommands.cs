@@ -1,9 +1,10 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The entry point of <c>ocf-testbed</c>. It has all commands of <c>ocf</c>, and implements those that <c>ocf</c>

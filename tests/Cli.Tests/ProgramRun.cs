@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
 using Ocf.Cli;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

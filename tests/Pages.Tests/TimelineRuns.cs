@@ -1,5 +1,5 @@
-using Ocf.Cli;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

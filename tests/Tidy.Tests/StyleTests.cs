@@ -117,7 +117,7 @@ public sealed partial class StyleTests
             "Core" => folders[2],
             "Shell" => "Cli", // Every command uses its types.
             "Config" => "Scenarios", // Its types were released there.
-            "Testbed" => "Cli", // A namespace of its own would hide the released class Testbed.
+            "Testbed" => "TestbedCli", // A namespace Ocf.Testbed would hide the released class Testbed.
             var project => project,
         };
     }

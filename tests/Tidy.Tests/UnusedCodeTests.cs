@@ -12,7 +12,7 @@ public sealed class UnusedCodeTests
     /// <summary>Members and types that only tests use, each with its reason.</summary>
     private static readonly Dictionary<string, string> Kept = new()
     {
-        ["Ocf.Cli.FaultMatrix.Format"] = "the serializer writes it",
+        ["Ocf.TestbedCli.FaultMatrix.Format"] = "the serializer writes it",
         ["Ocf.Client.DistributedLock.NamedLock."] = "implements interfaces of the package DistributedLock",
         ["Ocf.Client.DistributedLock.NamedSemaphore."] = "implements an interface of the package DistributedLock",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",

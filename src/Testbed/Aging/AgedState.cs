@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ocf.Changes;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Events;
 using Ocf.Groups;
@@ -8,7 +9,7 @@ using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds a backup of the replicated state of an aged cluster, in which every bounded history is full. A thousand real

@@ -1,9 +1,10 @@
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Locks;
 using Ocf.Monitoring;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Ages running nodes through client requests, filling the caches and histories that an <see cref="AgedState"/> does

@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Lab;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The real cluster that <see cref="AgingCommand"/> measures: three node processes on loopback addresses, with one

@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim bench</c>: measures the speed and memory use of the simulator on one core of this machine.

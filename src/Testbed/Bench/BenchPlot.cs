@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using ScottPlot;
 using ScottPlot.TickGenerators;
 using SkiaSharp;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Plots the speed and memory use of each benchmark workload as bar charts.</summary>
 internal static class BenchPlot

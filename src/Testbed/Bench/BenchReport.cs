@@ -1,6 +1,7 @@
-using static Ocf.Cli.CsvTable;
+using Ocf.Cli;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The benchmark as a table for people and as CSV for programs.</summary>
 internal static class BenchReport

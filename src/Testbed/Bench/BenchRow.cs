@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// One row of benchmark results: the throughput of a simulated cluster, a search or a history check. All use one core,

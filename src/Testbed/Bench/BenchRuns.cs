@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Runs the benchmark workloads: idle clusters of growing size, five nodes under faults, a thousand resources,

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Measures the linearizability checker on a history in which several clients use one register concurrently. Values

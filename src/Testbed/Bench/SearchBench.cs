@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 using Ocf.Sim;
 using Ocf.Sim.Coyote;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Measures the speed of searches: whole runs on all cores, and schedules of a few hundred choices on one core.

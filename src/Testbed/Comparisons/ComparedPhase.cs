@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Compares what Pacemaker and Ocf did in one phase of a scenario. A phase lies between two points at which both stacks

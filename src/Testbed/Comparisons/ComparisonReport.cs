@@ -1,7 +1,8 @@
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Prints comparisons as they end, and then counts the known differences by name.</summary>
 /// <param name="showsAll">Also prints each known difference, and the actions of both stacks.</param>

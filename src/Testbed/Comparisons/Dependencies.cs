@@ -1,11 +1,12 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Lab;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Determines which pairs of actions a configuration orders. Unrelated actions may follow each other by chance, so

@@ -1,6 +1,6 @@
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The aspect in which Pacemaker and Ocf behaved differently.</summary>
 internal enum DifferenceKind

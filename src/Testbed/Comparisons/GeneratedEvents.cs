@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Generates a scenario for comparing Ocf with Pacemaker: random resources, one random event, and its repair.

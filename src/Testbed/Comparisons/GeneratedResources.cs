@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Generates random resources and constraints for three nodes. The stacks may break ties differently, so the

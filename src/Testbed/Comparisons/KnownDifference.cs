@@ -1,6 +1,7 @@
-using static Ocf.Cli.DifferenceKind;
+using Ocf.Cli;
+using static Ocf.TestbedCli.DifferenceKind;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// An accepted difference between Ocf and Pacemaker, which <c>docs/reference/pacemaker-differences.md</c> lists and

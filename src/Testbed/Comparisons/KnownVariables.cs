@@ -1,6 +1,6 @@
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c>

@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Resources;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The part of one stack's recording that lies between two points at which the cluster had settled.</summary>
 /// <param name="from">The settled point at which this part begins; null for the start of the cluster.</param>

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes a <see cref="Recording"/> to a JSON file, and reads it back.</summary>
 [JsonSourceGenerationOptions(

@@ -1,6 +1,6 @@
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Holds the Pacemaker and Ocf recordings of a scenario, and splits them into phases at the steps before which both

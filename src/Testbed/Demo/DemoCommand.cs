@@ -1,9 +1,10 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 using Spectre.Console;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf demo</c>: shows newcomers how three simulated nodes keep an IP address available when a network cable is

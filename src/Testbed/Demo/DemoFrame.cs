@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The demo's cluster in one moment of virtual time, and what has just happened.</summary>
 /// <param name="EventKind">The kind of the latest event; null if <c>Description</c> is empty.</param>

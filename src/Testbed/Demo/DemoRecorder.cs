@@ -2,7 +2,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Records a snapshot of the cluster's actual state, as the simulator knows it, at each key event of a run.

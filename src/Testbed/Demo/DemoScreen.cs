@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Animates the demo in a terminal, redrawing the nodes and the latest events for each frame. The simulation has

@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>Prints the demo when there is no terminal: one line for each event, without animation.</summary>
 internal static class DemoText

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text;
 using System.Xml;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Draws the demo run as an SVG timeline, with time running from left to right. Each node has a band for its state and

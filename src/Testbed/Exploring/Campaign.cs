@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using System.IO.Hashing;
 using System.Text;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Runs one search for failing runs. For each scenario it runs this shard's seeds in parallel, and adds up the results

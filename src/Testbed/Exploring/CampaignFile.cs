@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes and reads the result files of a search: one for a whole campaign, or one for each shard.</summary>
 internal static class CampaignFile

@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the result of a search in a versioned JSON format, for other programs and for <c>ocf sim merge</c>.

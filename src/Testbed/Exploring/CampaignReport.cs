@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The result of a search, or of one shard of it.</summary>
 /// <param name="Seeds">

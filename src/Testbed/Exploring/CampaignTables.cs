@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
-using static Ocf.Cli.CsvTable;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the result of a search as JUnit XML and as CSV, with an entry for each claim, limit and remark of a scenario.

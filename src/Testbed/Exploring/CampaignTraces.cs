@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the traces of a search beside its result: one file for each failed run that the report shows. A file's name

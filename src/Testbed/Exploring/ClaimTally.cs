@@ -1,7 +1,7 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Counts the verdicts of one claim over all runs of a search, and keeps the first runs in which it failed.

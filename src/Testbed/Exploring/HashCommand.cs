@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// One of the two processes that <see cref="DeterminismCommand"/> compares: prints the trace hash of every run, or

@@ -1,9 +1,10 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 using Ocf.Sim.Coyote;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The search strategy and its parameters, as given on the command line.</summary>
 /// <param name="Strategy">

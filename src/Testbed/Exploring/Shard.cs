@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One machine's part of a campaign: every N-th seed, beginning with the I-th.</summary>
 internal sealed record Shard(int Index, int Count)

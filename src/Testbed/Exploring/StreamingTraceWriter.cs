@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Prints each entry of a run's trace as it happens, for <see cref="HashCommand"/>. It keeps none in memory, so runs of

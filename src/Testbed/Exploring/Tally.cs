@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Accumulates the results of the runs of one scenario. Tallies can be merged in any order, and the tallies of all

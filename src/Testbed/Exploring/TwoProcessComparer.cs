@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Executes the same runs of a scenario in two child processes and compares them, to detect nondeterminism.

@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The measured timing of one failover.</summary>
 /// <param name="PhaseEnds">

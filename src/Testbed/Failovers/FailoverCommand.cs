@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf real failover</c>: measures how long each phase of a failover takes on real nodes.</summary>
 internal static class FailoverCommand

@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Real;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Makes a resource fail over repeatedly in the lab. It must run inside the namespaces of a lab.</summary>
 internal sealed class FailoverLab

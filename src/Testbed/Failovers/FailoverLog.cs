@@ -1,6 +1,6 @@
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Finds the phases of failovers in what the nodes of a lab have logged. They share one clock.</summary>
 internal sealed class FailoverLog

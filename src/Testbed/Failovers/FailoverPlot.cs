@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using ScottPlot;
 using ScottPlot.TickGenerators;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Plots the median duration of each failover phase as a waterfall chart, in which each bar begins where the previous

@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the phase durations of failovers as a Markdown summary, and as CSV with a row for each failover.

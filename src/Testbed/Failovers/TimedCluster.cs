@@ -1,8 +1,9 @@
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Three real nodes with one resource, whose agent logs when each of its actions begins and ends. The log is the file

@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf group bench</c>: measures how many messages per second a client can send to a process group, and how soon it

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Ocf.Client;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Sends messages to a process group, and measures how soon the sender receives them back.</summary>
 /// <param name="window">The maximum number of messages in flight.</param>

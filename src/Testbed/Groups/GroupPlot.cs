@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using ScottPlot;
 using ScottPlot.TickGenerators;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Plots the group messaging of Ocf and Corosync: throughput above, and latency below.</summary>
 internal static class GroupPlot

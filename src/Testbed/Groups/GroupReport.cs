@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The results of one stack under one load, over all senders. The percentiles are those of the latency, in

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf real compare</c> runs the same scenarios on a live Pacemaker and on Ocf, and reports the differences.

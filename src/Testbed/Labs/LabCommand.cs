@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf real</c>: runs the simulator's scenarios on real processes, networks, agents and power switches.

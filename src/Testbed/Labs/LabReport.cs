@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Converts the result of a lab run into the <c>ScenarioReport</c> from which all report formats are generated.

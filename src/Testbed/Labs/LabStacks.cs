@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Defines the <c>--stack</c> option, and checks that the machine and the scenarios meet the chosen stack's

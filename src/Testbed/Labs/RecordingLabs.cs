@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Lab;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Runs the labs of a comparison, at most <c>jobs</c> at a time, and collects their recordings.</summary>
 /// <param name="outputFolder">The folder for recordings and logs; null to keep none.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// One cell of the gray failure matrix, which measures the failover of a dead node while another node is degraded. A

@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Runs the cells of the gray failure matrix, and the baseline ("quiet") clusters without a degraded node that they are

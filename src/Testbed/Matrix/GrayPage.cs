@@ -1,6 +1,7 @@
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the gray failure matrix as a Markdown page: first which cells meet their bounds, then all figures.

@@ -1,6 +1,7 @@
-using static Ocf.Cli.CsvTable;
+using Ocf.Cli;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes the gray failure matrix as CSV, and prints the cells that missed their bounds.</summary>
 internal static class GrayReport

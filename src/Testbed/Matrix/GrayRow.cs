@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Aggregates the runs of one cell, and checks them against the cell's bounds.</summary>
 /// <param name="Baseline">The p99 of the failover in a cluster of this size without a degraded node.</param>

@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A way in which a node can be degraded without being dead.</summary>
 /// <param name="Fault">The step of a scenario that causes it, without its time; SICK stands for the node.</param>

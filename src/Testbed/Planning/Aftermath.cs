@@ -1,11 +1,12 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Simulates the hypothetical events of <c>ocf simulate --over-time</c>, and reports their outcome: downtimes, fenced

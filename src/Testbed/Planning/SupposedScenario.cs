@@ -1,8 +1,9 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds the scenario of <c>ocf simulate --over-time</c>. It first brings a simulated cluster into the state in which

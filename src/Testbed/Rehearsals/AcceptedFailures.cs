@@ -1,8 +1,9 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One line of the file that is given to <c>--accept</c>.</summary>
 /// <param name="Reason">Its comment; may be empty.</param>

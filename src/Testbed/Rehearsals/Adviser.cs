@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The advice for one row of a rehearsal: a configuration change, and the row's result before and after it.

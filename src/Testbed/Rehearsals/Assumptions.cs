@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Lists, as sentences for the report, the assumptions behind the rehearsal results of one cluster.</summary>
 /// <param name="configuration">The configuration as the administrator wrote it.</param>

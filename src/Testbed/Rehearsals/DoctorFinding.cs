@@ -1,9 +1,10 @@
 using System.Xml;
 using System.Xml.Linq;
+using Ocf.Cli;
 using Ocf.Pacemaker;
 using static Ocf.Pacemaker.ClusterFiles;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A finding of <c>ocf doctor</c> in the files of a rehearsal.</summary>
 /// <param name="Whose">

@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Adds <c>--max-downtime</c> to a generated scenario as a limit, so that replaying a run that exceeded it fails for

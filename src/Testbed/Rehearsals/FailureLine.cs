@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// A failure of a rehearsal, written as the three words with which a user lists it in an accept file.

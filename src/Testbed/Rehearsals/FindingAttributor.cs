@@ -1,11 +1,12 @@
 using System.Xml.Linq;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Pacemaker;
 using Ocf.Resources;
 using Ocf.Scenarios;
 using static Ocf.Pacemaker.ClusterFiles;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Decides whether a finding applies to the original Pacemaker cluster or only to Ocf. Pacemaker is not simulated, so

@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 using Ocf.Pacemaker;
-using static Ocf.Cli.PacemakerScript;
+using static Ocf.TestbedCli.PacemakerScript;
 using static Ocf.Pacemaker.ClusterFiles;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Translates one remedy into the commands that make the same change in the Pacemaker cluster.</summary>
 internal sealed class FixCommands(PacemakerOrigin origin)

@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Defines the violations that a rehearsal reports as unsafe even if an exemption covers them: a resource that runs

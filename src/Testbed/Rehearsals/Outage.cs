@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Why a service is still down when its run ends.</summary>
 internal enum OutageCause

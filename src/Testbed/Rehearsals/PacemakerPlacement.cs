@@ -2,7 +2,7 @@ using Ocf.Kernel;
 using Ocf.Pacemaker;
 using Ocf.Resources.Scheduling;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Computes placements from the original CIB by Pacemaker's rules, so that the import cannot influence the answer.

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Pacemaker;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The results of a rehearsal, from which all its reports are made. <see cref="Perform"/> performs the rehearsal:

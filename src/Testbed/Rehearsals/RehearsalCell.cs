@@ -3,7 +3,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds and runs the scenario for one fault on one node, and measures the outage of each of the given services.

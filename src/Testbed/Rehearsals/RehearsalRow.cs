@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Summarizes the effect of all runs of one fault on one service, as a row of the report.</summary>
 /// <param name="limit">The longest downtime that the user accepts; null for any.</param>

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Runs faults on all processors, and shows the progress on standard error.</summary>
 /// <param name="resourceCount">The number of resources in the cluster.</param>

@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One way in which runs of the swarm fail.</summary>
 /// <param name="Name">The base name of its scenario and timeline files.</param>

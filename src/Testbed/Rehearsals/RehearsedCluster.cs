@@ -1,10 +1,11 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// A cluster prepared for a rehearsal. It has the timing models of the agents and a baseline run without faults, from

@@ -1,8 +1,9 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Pacemaker;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The parsed input files of a rehearsal, with the doctor's findings about them.</summary>
 /// <param name="Origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>

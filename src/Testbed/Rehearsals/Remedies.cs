@@ -1,9 +1,10 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A configuration change that may fix a problem found by a rehearsal.</summary>
 /// <param name="Text">An imperative without its full stop, in the words of a cluster file.</param>

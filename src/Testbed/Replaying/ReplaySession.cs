@@ -1,8 +1,9 @@
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The interactive loop of a replay. It reads one command per line, from a person or a script, until the input ends.

@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Prints the position, the node states and the causal chain in a replay.</summary>
 internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Terminal terminal)

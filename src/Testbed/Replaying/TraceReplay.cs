@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Replays a recorded run before it is inspected, and reports whether it reproduces and what failed in it.

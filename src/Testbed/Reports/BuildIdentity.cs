@@ -1,9 +1,10 @@
 using System.IO.Hashing;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Identifies this build of Ocf precisely enough to reproduce a run.</summary>
 internal static class BuildIdentity

@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Provides the help text that explains a failed claim or invariant in a list of findings.</summary>
 internal static class ClaimHelp

@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Formats the command line with which a user can repeat a run.</summary>
 /// <param name="Verb">The subcommand, such as <c>sim run</c>.</param>

@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Reports which faults were injected and which states were reached across all scenarios of a report, and especially

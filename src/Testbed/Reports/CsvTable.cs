@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using CsvHelper;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes the CSV files of results: UTF-8, a header, and numbers that do not depend on the culture.</summary>
 internal static class CsvTable

@@ -1,8 +1,9 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes the events of a run in order, as one JSON object per line.</summary>
 internal static class EventLines

@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Counts the runs that needed an exemption for any invariant. The counts of the individual exemptions cannot give this

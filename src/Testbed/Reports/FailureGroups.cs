@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Groups the failed and undecided seeds of a sweep by claim and kind of failure. The result does not depend on the

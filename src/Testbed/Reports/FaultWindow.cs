@@ -1,6 +1,6 @@
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The time interval during which a fault of the scenario was active in the run that the results show.

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Xml;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The outcome of a JUnit test case.</summary>
 internal enum JUnitResult

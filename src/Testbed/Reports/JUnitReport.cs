@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the JUnit report for build servers. A test suite is a scenario. A test case is a claim rather than a seed,

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes the machine-readable JSON report. Times are in seconds, and the format is versioned.</summary>
 internal static class JsonReport

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Counts how often an invariant got each of the four verdicts. Counts can be added in any order.</summary>
 internal sealed class JudgementCounts

@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Formats which invariants were judged and which were not. Sweeps and searches share this wording.</summary>
 internal static class JudgementText

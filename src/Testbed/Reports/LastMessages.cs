@@ -2,7 +2,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One message in the sequence diagram of a failure.</summary>
 internal sealed record MessageLine(TimeSpan At, string From, string To, string Name, bool IsLost);

@@ -1,7 +1,8 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Renders a <see cref="RunReport"/> as Markdown: a table of scenarios, then each failure with its cause and the

@@ -1,7 +1,8 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Formats the metrics of each scenario as a table. Where the previous run measured a different value, that value is

@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>How many messages arrived, or were lost, in each second of virtual time.</summary>
 internal sealed record MessageRates(

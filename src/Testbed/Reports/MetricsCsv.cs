@@ -1,9 +1,9 @@
 using System.Globalization;
 using CsvHelper;
 using Ocf.Scenarios;
-using static Ocf.Cli.CsvTable;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes and reads the measured values as CSV, one value per line. Times are in seconds.</summary>
 internal static class MetricsCsv

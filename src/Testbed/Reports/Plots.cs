@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using ScottPlot;
 using ScottPlot.TickGenerators;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Draws the PNG charts for a scenario's results.</summary>
 internal static class Plots

@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// A remark, which is a warning about missing evidence such as a step that never ran, added up over a scenario's runs.

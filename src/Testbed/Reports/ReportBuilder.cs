@@ -2,7 +2,7 @@ using System.IO.Hashing;
 using System.Text;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Adds up the runs of one scenario, in the order of their seeds. Keeps the first few failures of each claim, so that a

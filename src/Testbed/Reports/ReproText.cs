@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the instructions for reproducing a run: the command, the build of Ocf, and the trace hash that proves a

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One of the files that a scenario leaves in its results.</summary>
 /// <param name="Name">The file name within the scenario's folder.</param>

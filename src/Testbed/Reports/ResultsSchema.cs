@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The JSON schema of <c>results.json</c> and of <c>-o json</c>.</summary>
 internal static class ResultsSchema
@@ -7,7 +7,7 @@ internal static class ResultsSchema
     {
         get
         {
-            const string name = "Ocf.Cli.ocf-results-1.schema.json";
+            const string name = "Ocf.TestbedCli.ocf-results-1.schema.json";
             using var stream = typeof(ResultsSchema).Assembly.GetManifestResourceStream(name)
                 ?? throw new InvalidOperationException($"{name} is not in the program");
             using var reader = new StreamReader(stream);

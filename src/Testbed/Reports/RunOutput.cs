@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Defines the output options of all commands that run scenarios, and prints their report.</summary>
 internal static class RunOutput

@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The results of a command that runs scenarios. Every output format is generated from this record.</summary>
 internal sealed record RunReport(DateTimeOffset StartedAt, TimeSpan WallTime, IReadOnlyList<ScenarioReport> Scenarios)

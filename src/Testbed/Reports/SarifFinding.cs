@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>One check in a SARIF report. It always produces a rule, and also a result if it did not hold.</summary>
 /// <param name="Line">The line of the claim, or 1 for a check that applies to every scenario.</param>

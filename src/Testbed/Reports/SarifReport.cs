@@ -1,9 +1,10 @@
 using System.IO.Hashing;
 using System.Text;
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the report as SARIF 2.1.0, for editors and code scanning. Each claim is a rule. A failure is a result at the

@@ -1,7 +1,7 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Provides the data from which the result files of one scenario are written.</summary>
 /// <param name="run">The report of this scenario alone.</param>

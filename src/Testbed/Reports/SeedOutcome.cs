@@ -1,7 +1,7 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The outcome of one simulated or real run of a scenario, reduced to what a report needs.</summary>
 /// <param name="Bug">The bug in Ocf itself that ended the run. Empty if there was none.</param>

@@ -1,9 +1,10 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes a run as a log with vector clocks, which ShiViz parses with the expression <c>(?&lt;host&gt;\S+)

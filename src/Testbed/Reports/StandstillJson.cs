@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Ocf.Cli;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes and reads the JSON key <c>status</c> of a liveness failure, which shows what each node was waiting for.

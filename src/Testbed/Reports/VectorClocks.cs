@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Keeps the vector clocks of a set of hosts (Fidge, Mattern). One event happened before another exactly if no

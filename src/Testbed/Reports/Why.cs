@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>Explains why a claim failed in one run, for the reports: the causal chain and the active faults.</summary>
 /// <param name="Nodes">The nodes that the failure concerns.</param>

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// An echo server with one thread per client. It is the baseline for the least time that a request over a local socket

@@ -4,7 +4,7 @@ using Ocf.Locks;
 using Ocf.Nodes;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Measures the cost of a lock inside the node that is its master: only the steps of the lock manager, without a

@@ -1,7 +1,8 @@
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Client;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Measures, for <c>ocf real locks</c>, how long two nodes need to take over as masters of a killed node's locks.

@@ -2,12 +2,13 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Locks;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf real locks</c>: measures how fast clients acquire locks, compared with PostgreSQL's advisory locks.

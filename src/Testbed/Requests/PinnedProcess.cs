@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Lab;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Runs <c>ocf</c> pinned to one processor core, which the measuring client leaves free.</summary>
 internal sealed class PinnedProcess : IDisposable

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Measures the advisory locks of a temporary PostgreSQL server with <c>pgbench</c>.</summary>
 internal static class PostgreSqlLocks

@@ -1,10 +1,11 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf real requests</c>: measures how fast a node answers its local clients.</summary>
 internal static class RequestsCommand

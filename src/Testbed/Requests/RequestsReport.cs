@@ -1,6 +1,7 @@
 using System.Globalization;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Formats request rates and latencies as Markdown.</summary>
 internal static class RequestsReport

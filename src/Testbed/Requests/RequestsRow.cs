@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The throughput and latencies of one measurement.</summary>
 /// <param name="Rate">Answers a second.</param>

@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Loads the metrics of the previous run in the same <c>--results</c> folder, for comparison.</summary>
 internal static class LastRun

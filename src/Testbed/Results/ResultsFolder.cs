@@ -1,7 +1,8 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the results into <c>--results DIR</c>. Each run of a scenario gets a folder, and <c>latest</c> links to the

@@ -1,6 +1,6 @@
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Reads the scenarios that are embedded in the assembly as resources.</summary>
 internal static class EmbeddedScenario
@@ -10,7 +10,7 @@ internal static class EmbeddedScenario
 
     public static string ReadText(string name)
     {
-        var resource = $"Ocf.Cli.{name}";
+        var resource = $"Ocf.TestbedCli.{name}";
         using var stream = typeof(EmbeddedScenario).Assembly.GetManifestResourceStream(resource);
         if (stream is null) throw new InvalidOperationException($"{resource} is not in the program");
         using var reader = new StreamReader(stream);

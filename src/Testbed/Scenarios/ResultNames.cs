@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Names the results folders of the scenarios that one command runs.</summary>
 internal static class ResultNames

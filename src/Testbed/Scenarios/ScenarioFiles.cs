@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Finds and reads the scenario files that a command line names.</summary>
 internal static class ScenarioFiles

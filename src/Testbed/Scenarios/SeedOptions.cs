@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The command-line options that select seeds: <c>--seed 42</c>, <c>--seeds 1..200,300</c>.</summary>
 internal static class SeedOptions

@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim check</c>: checks that a history in Jepsen's format, from a run or from elsewhere, is linearizable.

@@ -1,7 +1,7 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Adds the causes to failed claims by repeating the first failing seed of each claim with recording on. Only one

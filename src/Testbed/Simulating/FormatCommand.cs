@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf sim fmt</c>: formats scenario files uniformly, or lists those that need formatting.</summary>
 internal static class FormatCommand

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf sim run</c>: runs scenarios with all their seeds and says which claims held.</summary>
 internal static class RunCommand

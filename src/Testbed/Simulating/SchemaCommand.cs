@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim schema</c>: prints the JSON schema of scenarios, cluster files or results, or the reference page for

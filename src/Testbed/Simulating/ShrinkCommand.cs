@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim shrink</c>: reduces a failing run to the smallest scenario that still breaks the same invariant. If a

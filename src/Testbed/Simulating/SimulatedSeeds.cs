@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Runs a scenario in the simulator with many seeds, and builds its report.</summary>
 /// <param name="Jobs">The number of runs that execute in parallel.</param>

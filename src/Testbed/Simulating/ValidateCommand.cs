@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf sim validate</c>: checks scenarios and <c>cluster.yaml</c> files for errors, without running anything.

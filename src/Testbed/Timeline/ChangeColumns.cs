@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the changes of node state that each event on the page caused, storing each distinct line once. The page

@@ -2,7 +2,7 @@ using Ocf.Charts;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds one timeline row for each claim. A band covers the time in which the claim was checked: green until it broke,

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Ocf.Kernel;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Encodes the events of a run as JSON columns, which are compact and fast to load. Event numbers and times are

@@ -2,7 +2,7 @@ using Ocf.Charts;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds the timeline rows for the scenario's steps. A step that lasts is a bar, and an instantaneous one is a mark.

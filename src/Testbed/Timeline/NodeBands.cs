@@ -4,7 +4,7 @@ using Ocf.Nodes;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds the timeline bands of each node: whether it has power, whether its daemon runs, its view, and whether it has

@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Nodes;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The state of one node at one moment, as the timeline shows it.</summary>
 internal sealed class NodeSnapshot(NodeId self, int nodeCount)

@@ -6,7 +6,7 @@ using Ocf.Plugins;
 using Ocf.Resources;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Provides the name, category and payload text of an event on the timeline page.</summary>
 internal static partial class PageWords

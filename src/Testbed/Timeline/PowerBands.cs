@@ -4,7 +4,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds a timeline band for each command to a power switch, from the request to its answer. The band shows whether

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds the timeline bands that show where a resource was really active, whatever the nodes believed. A band is red

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A string table that stores each distinct text once, in order of first use, and gives its index.</summary>
 internal sealed class TextTable

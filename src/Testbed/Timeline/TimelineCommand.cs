@@ -1,6 +1,7 @@
 using System.CommandLine;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf sim timeline</c>: writes an HTML page that shows one run, event by event.</summary>
 internal static class TimelineCommand

@@ -1,7 +1,8 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the timeline page to a file. In a results folder it is <c>timeline.html</c>, and shows the first seed that

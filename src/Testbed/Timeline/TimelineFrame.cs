@@ -3,7 +3,7 @@ using Ocf.Charts;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the JSON that the page shows before it has loaded the events: the nodes, the claims, all bands and all key

@@ -5,7 +5,7 @@ using System.Text;
 using System.Text.Json;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the timeline of one run as a self-contained HTML page. The page needs no network, and its content security
@@ -75,7 +75,7 @@ internal static class TimelinePage
 
     private static string ReadResource(string name)
     {
-        var resource = $"Ocf.Cli.Timeline.{name}";
+        var resource = $"Ocf.TestbedCli.Timeline.{name}";
         using var stream = typeof(TimelinePage).Assembly.GetManifestResourceStream(resource);
         if (stream is null) throw new InvalidOperationException($"{resource} is not in the program");
         using var reader = new StreamReader(stream);

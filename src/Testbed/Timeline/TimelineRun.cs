@@ -1,7 +1,7 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The recorded run that a timeline page shows, and its first failure.</summary>
 internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recording Recording)

@@ -1,9 +1,10 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Renders the parts of the timeline page that need no script: the verdict, the explanation and the table of key

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Kernel;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf transaction crash-test --real</c> (paper 4.3.6). Kills each process that takes part in a transaction before

@@ -1,9 +1,10 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
+using Ocf.Cli;
 using Ocf.Client;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A client of a <see cref="CrashSite"/> whose transactions write a number into three stores.</summary>
 internal sealed class CrashProgram(string folder, ITransactionStore[] stores)

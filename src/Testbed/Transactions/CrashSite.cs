@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The test environment of <see cref="CrashMatrix"/>: three real nodes, a PostgreSQL server and a MariaDB server in a

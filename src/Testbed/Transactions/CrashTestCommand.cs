@@ -1,9 +1,10 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf transaction crash-test</c>: clients run transactions over the stores of three simulated nodes. The test cuts

@@ -2,7 +2,7 @@ using System.Data.Common;
 using MySqlConnector;
 using Npgsql;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Connects to the crash test's database servers, each by the socket in its folder. Connections are not pooled, because

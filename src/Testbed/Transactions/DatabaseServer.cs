@@ -1,7 +1,8 @@
 using System.Data.Common;
 using System.Diagnostics;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// A new database server with a table <c>t</c> of numbers. It listens on a socket in its folder, and on no port.

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A process that can be killed and started again.</summary>
 /// <param name="log">The file that receives the process's output and errors.</param>

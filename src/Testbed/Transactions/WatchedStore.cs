@@ -1,6 +1,6 @@
 using Ocf.Client;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A crash point: the moment before or after a store executes a prepare or a commit.</summary>
 internal readonly record struct CrashMoment(string Store, string Operation, bool IsAfter)

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Three members of etcd with their default settings, written to by gRPC. The clients of a member share a connection,

@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes one value as one client, and completes when the value is durable on a majority.</summary>
 internal delegate Task StoreWriter(string key, string value, CancellationToken stop);

@@ -2,7 +2,7 @@ using Ocf.Client;
 using Ocf.Lab;
 using Ocf.Real;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Ocf's replicated state as a store to measure. Its three nodes start from an aged state, in which every bounded

@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Measures the write rate, latency and processor time of a store. Each client writes its next value as soon as the

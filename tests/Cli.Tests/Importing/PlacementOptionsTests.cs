@@ -1,7 +1,7 @@
-using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Pacemaker;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

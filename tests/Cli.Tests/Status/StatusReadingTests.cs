@@ -2,6 +2,7 @@ using Ocf.Cli;
 using Ocf.Client;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.TestbedCli;
 using static Ocf.Tests.StatusSamples;
 
 namespace Ocf.Tests;

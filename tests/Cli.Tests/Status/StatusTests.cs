@@ -6,6 +6,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.StandIns;
+using Ocf.TestbedCli;
 using OutageCause = Ocf.Resources.OutageCause;
 using static Ocf.Tests.StatusSamples;
 

@@ -4,6 +4,7 @@ using MySqlConnector;
 using Npgsql;
 using Ocf.Cli;
 using Ocf.Client;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Ocf.Cli;
+using Ocf.TestbedCli;
 using Spectre.Console;
 
 namespace Ocf.Tests;

@@ -1,4 +1,4 @@
-using Ocf.Cli;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

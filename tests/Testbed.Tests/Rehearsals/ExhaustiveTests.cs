@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

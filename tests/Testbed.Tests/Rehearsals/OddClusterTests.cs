@@ -1,6 +1,7 @@
 using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Pacemaker;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

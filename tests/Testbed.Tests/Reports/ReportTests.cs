@@ -6,6 +6,7 @@ using System.Xml.Linq;
 using System.Xml.Schema;
 using Ocf.Cli;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

@@ -1,4 +1,5 @@
 using Ocf.Cli;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

@@ -1,5 +1,6 @@
 using Ocf.Cli;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

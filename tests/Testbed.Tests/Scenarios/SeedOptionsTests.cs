@@ -1,6 +1,6 @@
 using CsCheck;
-using Ocf.Cli;
 using Ocf.Scenarios;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

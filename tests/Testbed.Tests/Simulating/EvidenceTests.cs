@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ocf.Cli;
+using Ocf.TestbedCli;
 using static Ocf.Tests.ScenarioFolder;
 
 namespace Ocf.Tests;

@@ -2,6 +2,7 @@ using System.Text;
 using Ocf.Charts;
 using Ocf.Cli;
 using Ocf.Kernel;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

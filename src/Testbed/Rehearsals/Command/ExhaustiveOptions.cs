@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary><c>ocf rehearse --exhaustive</c>, and the options that only it has.</summary>
 internal sealed class ExhaustiveOptions

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Ocf.Cli;
 using Ocf.Pacemaker;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// <c>ocf rehearse</c>: simulates the cluster of a <c>cluster.yaml</c> under common faults, and reports how long each

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Ocf.Cli;
 using Ocf.Configuration;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The options of <c>ocf rehearse</c> that say how its result is judged and where it goes.</summary>
 internal sealed class ReportOptions(Terminal terminal)

@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 using Ocf.Sim.Coyote;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Fills a <see cref="FaultMatrix"/>, distributing its cells over threads and shards. Within each cell, an engine of

@@ -1,9 +1,10 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Lists the faults that an exhaustive rehearsal combines: each <see cref="RehearsedFault"/> on each node, link, device

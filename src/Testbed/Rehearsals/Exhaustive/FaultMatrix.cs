@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The operator intervention that is needed to get all services back, in ascending order.</summary>
 internal enum OperatorNeed

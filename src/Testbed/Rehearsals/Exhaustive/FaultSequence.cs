@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Drives one run of an exhaustive rehearsal. It waits until the cluster has settled (is "calm") and injects the first

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
+using Ocf.Cli;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the <c>--results</c> folder of an exhaustive rehearsal: the matrix, and for each cell a scenario and the

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the result of an exhaustive rehearsal, and reads and combines its shards for <c>ocf sim merge</c>.

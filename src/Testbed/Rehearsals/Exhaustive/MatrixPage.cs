@@ -1,6 +1,7 @@
-using static Ocf.Cli.TimelinePage;
+using Ocf.Cli;
+using static Ocf.TestbedCli.TimelinePage;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes an exhaustive rehearsal as HTML pages without scripts: the matrix, and one page for each of its rows.

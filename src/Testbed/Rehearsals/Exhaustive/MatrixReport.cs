@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Prepares a <see cref="FaultMatrix"/> for the text and HTML reports: it numbers the faults, and describes each cell

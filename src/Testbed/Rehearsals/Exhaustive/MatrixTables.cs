@@ -1,6 +1,6 @@
-using static Ocf.Cli.CsvTable;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes an exhaustive rehearsal as JUnit XML and as CSV, with an entry for each cell of the matrix.

@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>Prints an exhaustive rehearsal in a terminal, as a table with one character for each cell.</summary>
 internal sealed class MatrixText(MatrixReport report, Terminal terminal)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Finds first faults that are symmetric to another one and so need no row of their own. Identically configured nodes

@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The times for which nothing must change before a cluster counts as settled ("calm"), depending on its state.

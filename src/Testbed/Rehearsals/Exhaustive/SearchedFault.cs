@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A fault or a command with its target: one row and one column of an exhaustive rehearsal.</summary>
 /// <param name="Name">The machine-readable name.</param>

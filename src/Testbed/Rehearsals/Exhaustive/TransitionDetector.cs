@@ -3,7 +3,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Detects the transitions of a recovery, which are the moments at which the next fault may be injected. A repeated

@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Which cluster a finding applies to: the Pacemaker cluster, the Ocf cluster that is imported from it, or both.

@@ -4,7 +4,7 @@ using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Determines the nodes from which the configuration bans a service regardless of the cluster's state, and can lift

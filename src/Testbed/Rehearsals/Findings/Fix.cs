@@ -1,7 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Resources;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// One configuration change of a remedy, in a form that can be translated into Pacemaker commands. Ids are those of

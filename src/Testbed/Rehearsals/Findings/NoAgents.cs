@@ -1,7 +1,8 @@
 using System.Xml.Linq;
+using Ocf.Cli;
 using Ocf.Pacemaker;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Doctor tools that find no agent metadata. A rehearsal must not run any program that its files name, and must give

@@ -1,5 +1,6 @@
 using System.Xml;
 using System.Xml.Linq;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Pacemaker;
@@ -7,7 +8,7 @@ using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 using static Ocf.Pacemaker.ClusterFiles;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Describes the Pacemaker cluster from which a rehearsed cluster was imported, and maps Ocf's nodes and resources back

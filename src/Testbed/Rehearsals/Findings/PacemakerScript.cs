@@ -3,7 +3,7 @@ using Ocf.Kernel;
 using Ocf.Pacemaker;
 using static Ocf.Pacemaker.ClusterFiles;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes changes of a CIB as commands of pcs(8) or crm(8), to be pasted into a shell.</summary>
 internal sealed class PacemakerScript(PacemakerOrigin origin)

@@ -1,6 +1,6 @@
 using Ocf.Configuration;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Classifies fence devices by the names of their agents.</summary>
 internal static class DeviceKinds

@@ -1,6 +1,6 @@
 using Ocf.Configuration;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Infers from the names of the agents what the nodes run on, in order to advise a suitable fence agent. Virtual

@@ -1,10 +1,11 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Pacemaker;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Where a time comes from, the most reliable first.</summary>
 internal enum TimeBasis

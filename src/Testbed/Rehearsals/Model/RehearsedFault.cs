@@ -1,8 +1,9 @@
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// A fault that a rehearsal injects into a service, its node or the whole cluster. <c>For</c> lists those that apply to

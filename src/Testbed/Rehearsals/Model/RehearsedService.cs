@@ -3,7 +3,7 @@ using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A service as the target of a rehearsal's faults. Each service has one table in the report.</summary>
 /// <param name="index">The position in the list of the cluster's services.</param>

@@ -4,7 +4,7 @@ using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The node attributes that the constraints of a cluster read, and the agents that set them.</summary>
 internal sealed class RuleAttributes(ClusterConfiguration cluster)

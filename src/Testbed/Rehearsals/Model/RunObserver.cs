@@ -2,7 +2,7 @@ using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Gives a rehearsal access to the state of one run, and ends the run when the cluster has settled.</summary>
 internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)

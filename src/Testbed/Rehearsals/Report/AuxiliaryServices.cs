@@ -1,4 +1,4 @@
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Finds the services that no client uses, by the types of their agents.</summary>
 internal static class AuxiliaryServices

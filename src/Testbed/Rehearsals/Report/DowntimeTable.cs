@@ -1,6 +1,6 @@
-using static Ocf.Cli.TimelinePage;
+using static Ocf.TestbedCli.TimelinePage;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Builds an HTML table of the worst downtime of each service under each fault. Each cell links to its row in the

@@ -1,7 +1,7 @@
 using Ocf.Charts;
 using Ocf.Kernel;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>The part of a timeline from just before a fault until the service is back, in plain HTML.</summary>
 internal sealed class OutageChart

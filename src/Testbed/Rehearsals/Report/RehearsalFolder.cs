@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes the <c>--results</c> folder of a rehearsal: the HTML page, JUnit, CSV, the scenarios, and full timelines of

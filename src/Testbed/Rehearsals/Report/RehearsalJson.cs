@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Ocf.Cli;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes the result of a rehearsal in a versioned JSON format.</summary>
 internal static class RehearsalJson

@@ -1,7 +1,8 @@
 using Ocf.Charts;
-using static Ocf.Cli.TimelinePage;
+using Ocf.Cli;
+using static Ocf.TestbedCli.TimelinePage;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Writes a rehearsal as one HTML page without scripts: a table, the findings, and the worst run of each row.

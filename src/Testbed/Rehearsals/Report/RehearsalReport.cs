@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Derives what all output formats of a rehearsal share: the verdict, and which services are shown first and which are

@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The first screen of a rehearsal's text: the verdict, the worst result of each service, and the most important

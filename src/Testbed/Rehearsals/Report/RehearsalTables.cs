@@ -1,6 +1,6 @@
-using static Ocf.Cli.CsvTable;
+using static Ocf.TestbedCli.CsvTable;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>Writes a rehearsal as JUnit XML and as CSV, with an entry for each service and fault.</summary>
 internal static class RehearsalTables

@@ -1,4 +1,6 @@
-namespace Ocf.Cli;
+using Ocf.Cli;
+
+namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Prints a rehearsal as text: how long each service is down, which changes help, and the assumptions behind the

@@ -1,6 +1,7 @@
+using Ocf.Cli;
 using Ocf.Pacemaker;
 
-namespace Ocf.Cli;
+namespace Ocf.TestbedCli;
 
 /// <summary>A heading of a report, and its items.</summary>
 internal sealed record ReportSection(string Title, ReportItem[] Items);

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Ocf.Cli;
 using Ocf.Kernel;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

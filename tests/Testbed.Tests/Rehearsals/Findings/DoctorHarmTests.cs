@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Ocf.Cli;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 

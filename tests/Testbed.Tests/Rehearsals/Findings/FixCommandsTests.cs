@@ -2,6 +2,7 @@ using Ocf.Cli;
 using Ocf.Kernel;
 using Ocf.Pacemaker;
 using Ocf.Resources;
+using Ocf.TestbedCli;
 
 namespace Ocf.Tests;
 
