@@ -41,8 +41,11 @@ internal static class AmountText
             if (!text.EndsWith(suffix, StringComparison.Ordinal)) continue;
             var number = text[..^suffix.Length];
             if (number.Length is 0 or > MaxDigits || !number.All(char.IsAsciiDigit)) return false;
-            amount = long.Parse(number) * factor;
-            return amount > 0 && amount <= max;
+            var count = long.Parse(number);
+            // Compare before multiplying, because the product may not fit into a long.
+            if (count == 0 || count > max / factor) return false;
+            amount = count * factor;
+            return true;
         }
 
         return false;

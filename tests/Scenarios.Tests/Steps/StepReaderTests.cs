@@ -172,6 +172,9 @@ public sealed class StepReaderTests
         + "corrupt, bandwidth or drop-larger")]
     [InlineData("{at: 1s, link: {queue: 1kB}}", "'queue' needs 'bandwidth': nothing waits for a link without one")]
     [InlineData(
+        "{at: 1s, link: {loss: 1%, bandwidth: 999999999999Gbit}}",
+        "'999999999999Gbit' is not a bandwidth; write a whole number from 1bit to 100Gbit a second, such as 100kbit")]
+    [InlineData(
         "{at: 1s, link: {loss: 1%, bandwidth: 100}}",
         "'100' is not a bandwidth; write a whole number from 1bit to 100Gbit a second, such as 100kbit")]
     [InlineData(
