@@ -137,15 +137,15 @@ internal sealed class GroupConnection
     {
         try
         {
-            var count = 1;
+            var answersSinceYield = 0;
             // Stop at call zero: the node could not decode a frame, and no membership can tell whether it was its own.
             while (await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } response)
             {
                 Dispatch(response);
                 // Yield during a flood, so that the readers get threads and do not appear to be stuck.
-                if (count % AnswersPerYield == 0)
+                answersSinceYield = (answersSinceYield + 1) % AnswersPerYield;
+                if (answersSinceYield == 0)
                     await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-                count++;
             }
         }
         catch (Exception exception) when (exception is ObjectDisposedException or OperationCanceledException)
