@@ -75,6 +75,7 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
         Witnesses.After(cluster.Timing.Token.Ticks, () => Step(new ClusterIdentified(identity)));
     }
 
+    /// <summary>Installs a quorate view of all nodes, later a view of this node alone, and then repeats.</summary>
     private void Unite()
     {
         if (_isOff) return;

@@ -26,6 +26,7 @@ internal sealed class CommandsGiven(World world)
 
     private NodeSet All => world.Configuration.AllNodes;
 
+    /// <inheritdoc cref="CommandHistory.Off"/>
     public NodeSet Off(int group) => History.Off(group);
 
     /// <summary>Records that the node's disk is full, until the next change of that disk.</summary>

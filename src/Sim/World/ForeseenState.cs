@@ -52,7 +52,10 @@ internal sealed class ForeseenState
 
     public bool IsUntouched(int resource, NodeId node) => (_later ?? this)._untouched[resource].Contains(node);
 
-    /// <summary>Describes how the actual state differs from the prediction; null if it does not.</summary>
+    /// <summary>
+    /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
+    /// or after the delayed steps.
+    /// </summary>
     public string? Difference() => _later is { } later && later.Difference() is null ? null : OwnDifference();
 
     private string? OwnDifference()

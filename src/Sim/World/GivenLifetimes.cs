@@ -4,8 +4,9 @@ using Ocf.Resources;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Tracks when a move or ban with a lifetime may expire. Its end date identifies it, but decides the expiry only at
-/// earlier protocol levels.
+/// Tracks when a move or ban with a lifetime may expire, for the checkers. A command is identified by its group and its
+/// end date (<c>until</c>). From <c>FeatureLevel.Countdowns</c> on, a countdown decides the expiry; at earlier protocol
+/// levels the end date does.
 /// </summary>
 internal sealed class GivenLifetimes(World world)
 {

@@ -22,12 +22,22 @@ internal sealed class GivenUpCommits(World world)
             _gaps.Add((position, world.Simulation.Now));
     }
 
-    /// <summary>A crash has undone the entries from that position on.</summary>
+    /// <summary>Forgets the gaps after the position, because a crash has undone the entries from there on.</summary>
     public void OnUndone(ulong position) => _gaps.RemoveAll(gap => gap.Position > position);
 
-    /// <summary>Whether a later gap has skipped the commit. Modulo the stride, such a commit lies after the position at which the log continued, by less than half a stride.</summary>
-    public bool Include(Commit commit) => _gaps.Exists(gap => commit.Time < gap.Time
-        && (commit.At.Position + Stride - gap.Position % Stride) % Stride is > 0 and < Stride / 2);
+    /// <summary>Whether a later gap in the log has skipped the commit.</summary>
+    public bool Include(Commit commit) =>
+        _gaps.Exists(gap => commit.Time < gap.Time && IsSkippedByGap(commit.At.Position, gap.Position));
+
+    /// <summary>
+    /// Modulo the stride, a skipped commit lies after the position at which the log continued, by less than half a
+    /// stride.
+    /// </summary>
+    private static bool IsSkippedByGap(ulong commitPosition, ulong gapPosition)
+    {
+        var distance = (commitPosition + Stride - gapPosition % Stride) % Stride;
+        return distance is > 0 and < Stride / 2;
+    }
 }
 
 /// <summary>An entry of the log, and when the first node applied it.</summary>

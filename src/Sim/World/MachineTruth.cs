@@ -23,7 +23,7 @@ internal sealed class MachineTruth
     /// <summary>Whether it has power and a daemon that nothing hampers, whatever its links.</summary>
     public bool IsSound { get; set; }
 
-    /// <summary>When <c>IsSound</c> last changed.</summary>
+    /// <summary>When <see cref="IsSound"/> last changed.</summary>
     public long SoundChangedAt { get; set; }
 
     /// <summary>Until when the current daemon or the clock was frozen or slow: <c>long.MaxValue</c> while it still is, and null if neither ever was.</summary>
@@ -72,12 +72,16 @@ internal sealed class MachineTruth
         if (!world.Nodes[node.Index].IsRunning) HamperedUntil = null;
         else if (!IsSound) HamperedUntil = long.MaxValue;
         else if (HamperedUntil > now) HamperedUntil = now;
+
         var isGood = world.Network.HasGoodLinks(node);
         if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
         HasGoodLinks = isGood;
-        LinksHealthySince = world.Network.HasBadLink(node) ? null : LinksHealthySince ?? now;
+        if (world.Network.HasBadLink(node)) LinksHealthySince = null;
+        else LinksHealthySince ??= now;
+
         foreach (var peer in _alike) _alikeUntil[peer] = now;
         _alike = isGood ? world.Network.EndsThatLookAlike(node) : NodeSet.Empty;
+
         var isUntroubled = world.IsUntroubled(node);
         var wasUntroubled = TroubledSince < 0;
         if (isUntroubled == wasUntroubled) return;

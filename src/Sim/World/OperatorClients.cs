@@ -140,6 +140,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         if (response is not null) world.Report(node: null, response);
     }
 
+    /// <summary>Describes how the command's intended effect is still missing; null if it is not.</summary>
     private string? Shortfall(OperatorCommand command)
     {
         var about = OperatorActionKind.Of(command.Action).Subject;

@@ -240,7 +240,9 @@ internal sealed class PhysicalTruth
         else if (call.Action.ChangesInstance()) _notifications[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (stops) DryRuns.OnStop(call.Resource, node);
-        if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
+        var changesState = stops || call.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Demote;
+        if (!changesState) return;
+
         Touch(call.Resource);
         var isUnannounced = _notifications[call.Resource]?.Expects(node, call) == false;
         NewlyBegun.Add(Prohibitions.Describe(node, call) with { IsUnannounced = isUnannounced });

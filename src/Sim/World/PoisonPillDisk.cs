@@ -22,7 +22,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     // The key is the disk's owner (null for the shared disk) and the node to which the slot belongs.
     private readonly Dictionary<(NodeId? Owner, NodeId Node), Slot> _slots = [];
 
-    // A request that hangs ends with its fault.
+    // A request is pending until its time has come or, if it hangs, until the fault that makes it hang ends.
     private readonly List<(PowerSession Session, long Until, DeviceFault? Hang)> _underWay = [];
 
     /// <summary>The nodes that a fault has kept from registering on the shared disk.</summary>
@@ -34,7 +34,11 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
     public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
 
-    /// <summary>Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader. In the reply, <c>Life</c> is the incarnation that the pill names, or zero.</summary>
+    /// <summary>
+    /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
+    /// (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader.
+    /// In the reply, <c>Life</c> is the incarnation that the pill names, or zero.
+    /// </summary>
     public void Ask(PowerSession session, DeviceFault? fault)
     {
         var call = session.Call;
@@ -47,8 +51,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         }
 
         var slot = SlotFor(session, how);
-        var takes = random.Draw(
-            how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? DefaultLatency : DefaultLatency);
+        var isDelayed = how is DeviceFaultKind.Slow or DeviceFaultKind.Late;
+        var takes = random.Draw(isDelayed ? fault?.Takes ?? DefaultLatency : DefaultLatency);
         _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
@@ -95,8 +99,12 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
 
     private int CountUnderWay(SimNode node, DeviceFault? fault)
     {
-        _underWay.RemoveAll(each => each.Session.Requester == node && (each.Session.Incarnation != node.IncarnationCount
-            || (each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault)));
+        _underWay.RemoveAll(each =>
+        {
+            if (each.Session.Requester != node) return false;
+            if (each.Session.Incarnation != node.IncarnationCount) return true;
+            return each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault;
+        });
         return _underWay.Count(each => each.Session.Requester == node);
     }
 

@@ -10,6 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class PowerDevice : IWorldPart
 {
+    // The codes of this part's occurrences.
     private const int Completed = 0;
     private const int GaveUp = 1;
 

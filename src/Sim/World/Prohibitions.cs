@@ -43,9 +43,12 @@ internal sealed class Prohibitions(World world)
     public Commit Last { get; private set; }
 
     /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
-    public long? DisabledSince(ResourceGroup group) =>
-        _decisions.TryGetValue((group.Id, null), out var disable)
-        && !world.Operators.Confirmed.MayTakeEffect(OperatorAction.Enable, group.Index) ? disable.Commit.Time : null;
+    public long? DisabledSince(ResourceGroup group)
+    {
+        if (!_decisions.TryGetValue((group.Id, null), out var disable)) return null;
+        if (world.Operators.Confirmed.MayTakeEffect(OperatorAction.Enable, group.Index)) return null;
+        return disable.Commit.Time;
+    }
 
     /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
     public NodeSet Standby => _emptied & world.Exemptions.Commands.Standby;
@@ -107,6 +110,10 @@ internal sealed class Prohibitions(World world)
             _orders[key] = _sent[(order.View, order.ActionId, to)];
     }
 
+    /// <summary>
+    /// Matches an action that begins with the request that caused it, and returns both together with the prohibitions
+    /// that the action violates.
+    /// </summary>
     public BegunAction Describe(NodeId node, AgentCall call)
     {
         var key = (node, call.Definition.Id, Activates(call.Action));

@@ -85,9 +85,8 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         AdvanceCommands();
         foreach (var call in _client.Poll(now, IsActive ? TicketDuty.Keep : TicketDuty.Release, ref _lastCall))
             Ask(call);
-        var next = IsActive && (_stoppedAt < _client.NextPoll || _client.NextPoll <= now)
-            ? _stoppedAt
-            : _client.NextPoll;
+        var wakesForStop = IsActive && (_stoppedAt < _client.NextPoll || _client.NextPoll <= now);
+        var next = wakesForStop ? _stoppedAt : _client.NextPoll;
         if (next <= now || next == _timerAt) return;
         _timerAt = next;
         world.Witnesses.After(_clock.WhenShows(next.Ticks) - world.Simulation.Now, Advance);

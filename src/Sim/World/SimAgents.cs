@@ -15,13 +15,12 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
-    // The codes of this part's occurrences. Answered: the keeper has answered a promotion. Starting: a start polls its
-    // keeper again. WritesOverdue: an action has reached its timeout while it waits for its attribute writes.
+    // The codes of this part's occurrences.
     private const int Ended = 0;
     private const int TimedOut = 1;
-    private const int Answered = 2;
-    private const int Starting = 3;
-    private const int WritesOverdue = 4;
+    private const int Answered = 2; // The keeper has answered a promotion.
+    private const int Starting = 3; // A start polls its keeper again.
+    private const int WritesOverdue = 4; // An action has timed out while it waits for its attribute writes.
 
     /// <summary>
     /// How long after its timeout an unkillable agent is abandoned. The real runner first asks it to terminate.
@@ -424,7 +423,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         foreach (var attribute in ModelOf(resource).Attributes)
         {
             var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);
-            // The agent waits for its own promotion score, so Reply sets that.
+            // The agent waits for the write of its own promotion score, so that is set when the action finishes.
             if (definition.IsPromotable && name == AttributeName.PromotionScore(owner, definition.Id)) continue;
             var value = ValueOf(attribute, resource);
             if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
@@ -441,8 +440,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private string? ValueOf(AgentAttribute attribute, int resource)
     {
         var cables = _world.Network.Cables;
-        return !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
-            ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
+        if (!_world.Truth.IsActive(resource, _node.Id)) return attribute.Stopped;
+        var isPromoted = ReportsPromoted(resource);
+        var isConnected = cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id);
+        return attribute.WhileActive(isPromoted, isConnected);
     }
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)

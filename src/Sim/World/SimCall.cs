@@ -22,7 +22,7 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClien
         node.Schedule(delay: 0, NodeInput.Command, number: 0, request with { Call = _call, Caller = "uid=0" });
     }
 
-    /// <summary>The client dies.</summary>
+    /// <summary>Simulates the death of the client, and notifies the node if the call is still open.</summary>
     public void Kill()
     {
         if (!_isOver) node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call, HasDied: true));

@@ -46,10 +46,10 @@ internal sealed class SimClients : IClients
         _connections.Remove(_connections.FirstOrDefault(each => each.Value == connection).Key);
     }
 
-    /// <summary>The client wants no more answers.</summary>
+    /// <summary>Removes a client that wants no more answers.</summary>
     public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
 
-    /// <summary>The daemon has ended.</summary>
+    /// <summary>Ends all calls and connections, because the daemon has ended.</summary>
     public void End()
     {
         IClient[] left = [.. _clients.Values];

@@ -86,8 +86,11 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         var fault = node.Disk.Fault;
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
         if (error == "")
-            error = node.Keys.WhyMissing(
-                call is TryFile trial ? world.Drafts.Find(trial.Text) : (call as PrepareRevision)?.File);
+        {
+            var file = call is TryFile trial ? world.Drafts.Find(trial.Text) : (call as PrepareRevision)?.File;
+            error = node.Keys.WhyMissing(file);
+        }
+
         if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
         else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
         else if (call is KeyCall key) Reply(occurrence, new KeyReply(call.Id, node.Keys.Run(key.Step, error)));

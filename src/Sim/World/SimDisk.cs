@@ -275,6 +275,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     // Returns -1 for the journal's header if there is no record to hit.
     private int DrawPlace(int count) => count <= 0 ? -1 : (int)_faultRandom.Below(count);
 
+    /// <summary>Persists the first <paramref name="kept"/> writes of the cache, and discards the rest.</summary>
     private void EmptyCache(long kept)
     {
         _cacheGeneration++;

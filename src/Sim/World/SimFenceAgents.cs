@@ -102,7 +102,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// </summary>
     private static ClusterConfiguration AsWritten(ClusterConfiguration file)
     {
-        return !file.Fencing.Any(device => device.Origin == ScopeOrigin.MetaData) ? file : file with
+        if (!file.Fencing.Any(device => device.Origin == ScopeOrigin.MetaData)) return file;
+        return file with
         {
             Fencing = [.. file.Fencing.Select(Plain)],
             Topology = [.. file.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(Plain)]))],

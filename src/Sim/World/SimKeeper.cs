@@ -220,13 +220,13 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
             all.Writes.Add(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
     }
 
+    /// <summary>Carries out a step. Returns false if a rewind or a copy cannot begin now.</summary>
     private bool TryFinish(CopyStep step)
     {
         switch (step)
         {
             case CopyStep.Create:
-                Server.Create();
-                Report("is created");
+                CreateDatabase();
                 break;
             case CopyStep.Start:
                 Server.Start(_round);
@@ -234,18 +234,52 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
             case CopyStep.Stop:
                 StopServer(isClean: true);
                 break;
+            case CopyStep.Kill:
+                KillServer();
+                break;
+            case CopyStep.Renew:
+                RenewRolledBackCopy();
+                break;
+            case CopyStep.Follow or CopyStep.Check or CopyStep.Attach or CopyStep.Reject or CopyStep.Detach:
+                ExecuteUpstreamStep(step);
+                break;
+            case CopyStep.Rewind rewind:
+                return TryBegin(CopyJob.Rewind, rewind.Node);
+            case CopyStep.Copy copy:
+                return TryBegin(CopyJob.Copy, copy.Node, copy.IsFromBackup);
+            case CopyStep.Fetch:
+                FetchArchivedWal();
+                break;
+            case CopyStep.Examine or CopyStep.Replace or CopyStep.Adopt or CopyStep.PutBack:
+                ExecuteProcedureStep(step);
+                break;
+            case CopyStep.Apply { Rule: var rule }:
+                ApplySyncRule(rule);
+                break;
+            case CopyStep.Promote or CopyStep.Resume:
+                Promote(step);
+                break;
+            case CopyStep.Decline:
+                DeclinePromotion();
+                break;
+            case CopyStep.Resign { Reason: var reason }:
+                ResignAsPrimary(reason);
+                break;
+            default:
+                throw new InvariantViolation($"no simulated keeper takes the step {step}");
+        }
+
+        return true;
+    }
+
+    /// <summary>Carries out a step that concerns the standby's link to its upstream server.</summary>
+    private void ExecuteUpstreamStep(CopyStep step)
+    {
+        switch (step)
+        {
             case CopyStep.Follow follow:
                 Server.Follow(follow.Node);
                 Report($"follows {NameOf(follow.Node)}");
-                break;
-            case CopyStep.Kill:
-                StopServer(isClean: false);
-                _kills++;
-                Report("is killed");
-                break;
-            case CopyStep.Renew:
-                Server.Renew();
-                Report("is found rolled back");
                 break;
             case CopyStep.Check:
                 Server.Link.BeginCheck();
@@ -259,14 +293,14 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
             case CopyStep.Detach:
                 Server.Detach();
                 break;
-            case CopyStep.Rewind rewind:
-                return TryBegin(CopyJob.Rewind, rewind.Node);
-            case CopyStep.Copy copy:
-                return TryBegin(CopyJob.Copy, copy.Node, copy.IsFromBackup);
-            case CopyStep.Fetch:
-                Server.BeginFetch();
-                Report("fetches WAL from the archive");
-                break;
+        }
+    }
+
+    /// <summary>Carries out a step of a procedure, such as a restore or an upgrade.</summary>
+    private void ExecuteProcedureStep(CopyStep step)
+    {
+        switch (step)
+        {
             case CopyStep.Examine(var procedure):
                 Server.Examine(procedure);
                 break;
@@ -282,27 +316,51 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
                 Server.PutBack();
                 Report("gets its former data back");
                 break;
-            case CopyStep.Apply { Rule: var rule }:
-                Server.Apply(rule);
-                Report(Describe(rule));
-                break;
-            case CopyStep.Promote or CopyStep.Resume:
-                Promote(step);
-                break;
-            case CopyStep.Decline:
-                _attempt = 0;
-                Report("declines the promotion");
-                Answer(DatabaseSettings.Declined);
-                break;
-            case CopyStep.Resign { Reason: var reason }:
-                Report(reason == Resignation.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
-                Node.Agents.Die(resource);
-                break;
-            default:
-                throw new InvariantViolation($"no simulated keeper takes the step {step}");
         }
+    }
 
-        return true;
+    private void CreateDatabase()
+    {
+        Server.Create();
+        Report("is created");
+    }
+
+    private void KillServer()
+    {
+        StopServer(isClean: false);
+        _kills++;
+        Report("is killed");
+    }
+
+    private void RenewRolledBackCopy()
+    {
+        Server.Renew();
+        Report("is found rolled back");
+    }
+
+    private void FetchArchivedWal()
+    {
+        Server.BeginFetch();
+        Report("fetches WAL from the archive");
+    }
+
+    private void ApplySyncRule(SyncRule rule)
+    {
+        Server.Apply(rule);
+        Report(Describe(rule));
+    }
+
+    private void DeclinePromotion()
+    {
+        _attempt = 0;
+        Report("declines the promotion");
+        Answer(DatabaseSettings.Declined);
+    }
+
+    private void ResignAsPrimary(Resignation reason)
+    {
+        Report(reason == Resignation.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
+        Node.Agents.Die(resource);
     }
 
     /// <summary>

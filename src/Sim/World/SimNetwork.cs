@@ -73,8 +73,8 @@ internal sealed class SimNetwork
     public void AnswerClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
-        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.RandomSource.Happens(link.Quality.Loss))
-            return;
+        var isBlocked = link.IsCut && link.State.Rejecting != NodeSet.Of(machine);
+        if (isBlocked || link.RandomSource.Happens(link.Quality.Loss)) return;
         foreach (var loss in link.State.Losses)
             if (link.RandomSource.Happens(loss))
                 return;
@@ -175,6 +175,7 @@ internal sealed class SimNetwork
     private int PoorLinks(NodeId node, NodeId peer)
     {
         var shared = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
+        // The threshold is in parts per million, so it lies between 10 % and 25 %.
         var many = Math.Clamp(shared, 100_000, 250_000);
         var count = 0;
         foreach (var other in BadLinks(node))

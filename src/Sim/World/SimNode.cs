@@ -170,8 +170,8 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (_host is null && occurrence.Code == NodeInput.Message && HasBooted && !IsSuspended)
             _world.Network.AnswerClosed(Id, new NodeId((byte)occurrence.Number));
-        if (_host is null || (occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount))
-            return;
+        var isStale = occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount;
+        if (_host is null || isStale) return;
         if (_inbox.IsOpen) Handle(_host, occurrence);
         else if (!IsSuspended || occurrence.Code != NodeInput.Message) _inbox.Add(occurrence);
     }
@@ -266,7 +266,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (IsRunning && !_sleep.Postpones(() => StopDaemon(why))) EndIncarnation(why);
     }
 
-    /// <summary>An operator ends the daemon, if it runs, and puts another disk in the place of the old one.</summary>
+    /// <summary>Stops the daemon, if it runs, and replaces the disk, as an operator would.</summary>
     public void ReplaceDisk(Action done, DiskFaultKind how = DiskFaultKind.Replaced)
     {
         if (_sleep.Postpones(() => ReplaceDisk(done, how))) return;
@@ -274,8 +274,12 @@ internal sealed class SimNode : IWorldPart, IClock
         var isRolledBack = how == DiskFaultKind.RolledBack && Disk.HasSnapshot;
         Disk.Replace(isRolledBack);
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
-        if (how == DiskFaultKind.Reinstalled) Program.Evidence = default;
-        if (how == DiskFaultKind.Reinstalled) _world.Truth.Reinstalled(Id);
+        if (how == DiskFaultKind.Reinstalled)
+        {
+            Program.Evidence = default;
+            _world.Truth.Reinstalled(Id);
+        }
+
         _world.Truth.DiskChanged(Id, healthy: true);
         _world.Report(Id, new PartChanged(
             MachinePart.Disk,
@@ -283,7 +287,7 @@ internal sealed class SimNode : IWorldPart, IClock
         done();
     }
 
-    /// <summary>The daemon ends itself, and is started again by its supervisor.</summary>
+    /// <summary>Halts the daemon, and schedules the start by its supervisor one second later.</summary>
     public void RestartDaemon(string why, ulong refusedUpTo = 0)
     {
         _refusedUpTo = refusedUpTo;
@@ -360,6 +364,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Truth.DaemonChanged(Id, isRunning: false, why);
     }
 
+    /// <summary>Counts a step of the daemon, and crashes the daemon if the run plans a crash in this step.</summary>
     public void CountStep()
     {
         Steps++;

@@ -60,14 +60,7 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
         Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = all.NowMs + random.Between(500, 6000);
         _goal = procedure.Goal;
-        if (procedure.From is null)
-            _result = FindTarget(record, procedure.Goal) is { } target
-                ? (new(new SimTimeline(target.Timeline.System, record.Timeline + 1, target), target.End + 1), target)
-                : null;
-        else
-            _result = old is { } source && source.Timeline.Number == record.Timeline
-                ? (new SimWal(new SimTimeline(all.NextId(), number: 1, parent: null), source.End), source)
-                : null;
+        _result = procedure.From is null ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, old);
     }
 
     /// <summary>Ends the check or the job once its time is up. A null <c>Failure</c> means that the work still runs, and an empty one that it has succeeded.</summary>
@@ -123,6 +116,22 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
     {
         Replacement = null;
         return _aside;
+    }
+
+    /// <summary>Returns the WAL of the restored data and of its source; null if the restore cannot succeed.</summary>
+    private (SimWal Wal, SimWal Source)? PlanRestore(DatabaseRecord record, DatabaseGoal goal)
+    {
+        if (FindTarget(record, goal) is not { } target) return null;
+        var timeline = new SimTimeline(target.Timeline.System, record.Timeline + 1, target);
+        return (new SimWal(timeline, target.End + 1), target);
+    }
+
+    /// <summary>Returns the WAL of the upgraded data and of its source; null if the upgrade cannot succeed.</summary>
+    private (SimWal Wal, SimWal Source)? PlanUpgrade(DatabaseRecord record, SimWal? old)
+    {
+        if (old is not { } source || source.Timeline.Number != record.Timeline) return null;
+        var timeline = new SimTimeline(all.NextId(), number: 1, parent: null);
+        return (new SimWal(timeline, source.End), source);
     }
 
     private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)

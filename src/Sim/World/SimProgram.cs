@@ -46,6 +46,7 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     /// <inheritdoc cref="ReachOutsiders.Keys"/>
     public IReadOnlyList<RemovedNodeKey> RetiredKeys { get; set; } = [];
 
+    /// <summary>Resets the state of the previous daemon, and returns the protocol levels of the new one.</summary>
     public LevelRange Start()
     {
         RetiredKeys = [];

@@ -54,10 +54,14 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public int Finished => _finished.Count;
 
-    public NodeSet Unfinished => Keepers.Where(each => each.IsServing).Select(each => each.Procedure)
-        .FirstOrDefault() is { IsOpen: true, Stage: not DatabaseStage.Ready } open
-        ? open.Nodes
-        : NodeSet.Empty;
+    public NodeSet Unfinished
+    {
+        get
+        {
+            var procedure = Keepers.Where(each => each.IsServing).Select(each => each.Procedure).FirstOrDefault();
+            return procedure is { IsOpen: true, Stage: not DatabaseStage.Ready } open ? open.Nodes : NodeSet.Empty;
+        }
+    }
 
     /// <summary>By node: the server of the version with which the instance last started.</summary>
     public SimServer[] Servers { get; }

@@ -220,8 +220,13 @@ internal sealed class SimServer(
 
     public void Break(DatabaseFault fault)
     {
-        if (fault != DatabaseFault.RolledBack) faults.Add(fault);
-        if (fault != DatabaseFault.RolledBack || Wal is null) return;
+        if (fault != DatabaseFault.RolledBack)
+        {
+            faults.Add(fault);
+            return;
+        }
+
+        if (Wal is null) return;
         Wal = _backup;
         _oldest = 0;
         _isRolledBack = true;

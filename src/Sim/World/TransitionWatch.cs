@@ -30,8 +30,10 @@ internal sealed class TransitionWatch(World world)
     /// <summary>Records an event that a component of the node receives or raises.</summary>
     public void Note(NodeId node, Event @event)
     {
-        if (_asked == 0 || Of(@event) is not { Index: var index } || (_asked & (1 << index)) == 0) return;
-        _asked &= ~(1 << index);
+        if (_asked == 0 || Of(@event) is not { Index: var index }) return;
+        var kindBit = 1 << index;
+        if ((_asked & kindBit) == 0) return;
+        _asked &= ~kindBit;
         _nodes[index] += node;
         world.Truth.Changed |= Aspect.Scenario;
     }

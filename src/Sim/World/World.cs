@@ -155,6 +155,7 @@ internal sealed class World : IHostObserver
         return stack;
     }
 
+    /// <summary>Makes a newly agreed revision the <see cref="Configuration"/> by which the run is judged.</summary>
     public void JudgeBy(ClusterConfiguration agreed)
     {
         Added |= Removed & agreed.AllNodes;

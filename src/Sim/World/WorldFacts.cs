@@ -362,8 +362,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         var nodes = world.Truth.Replication(group.Members[0].Index)?.Candidates ?? Nodes;
         foreach (var member in group.Members)
         foreach (var node in world.Nodes)
-            if (node.Agents.DatabaseAgentOf(member.Index) is { } agent
-                && !(member.Monitor > TimeSpan.Zero && agent.IsCandidate && !agent.IsUnrated)) nodes -= node.Id;
+        {
+            if (node.Agents.DatabaseAgentOf(member.Index) is not { } agent) continue;
+            var canBePromoted = member.Monitor > TimeSpan.Zero && agent.IsCandidate && !agent.IsUnrated;
+            if (!canBePromoted) nodes -= node.Id;
+        }
+
         return nodes;
     }
 
