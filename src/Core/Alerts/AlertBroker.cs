@@ -56,10 +56,16 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
 
     private static TimeSpan ReportTimeout { get; } = TimeSpan.FromSeconds(30);
 
-    public IEnumerable<Finding> Findings =>
-        !Targets.Any() ? []
-        : Obstacle is { } why ? [NoDelivery.Of(why)]
-        : _results.Where(each => each.Fault != "").Select(each => FailedDelivery.About(each.Target, each.Fault));
+    public IEnumerable<Finding> Findings
+    {
+        get
+        {
+            if (!Targets.Any()) return [];
+            if (Obstacle is { } why) return [NoDelivery.Of(why)];
+            var failures = _results.Where(each => each.Fault != "");
+            return failures.Select(each => FailedDelivery.About(each.Target, each.Fault));
+        }
+    }
 
     private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.Of);
 
@@ -67,10 +73,14 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     /// Why alerts cannot be delivered now, or null if they can. An unresponsive monitor is not replaced, because it
     /// would go on sending alerts when it resumes.
     /// </summary>
-    private string? Obstacle =>
-        _monitor is null ? "no monitor is connected; start the service ocf-monitor, or see its log"
-        : _isSupervising ? null
-        : "its monitor does not respond; restart the service ocf-monitor";
+    private string? Obstacle
+    {
+        get
+        {
+            if (_monitor is null) return "no monitor is connected; start the service ocf-monitor, or see its log";
+            return _isSupervising ? null : "its monitor does not respond; restart the service ocf-monitor";
+        }
+    }
 
     public void Step(in Input input, Effects effects)
     {
@@ -140,11 +150,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
 
     private void OnTest(TestAlert test, Effects effects)
     {
-        // An empty id selects all alerts.
-        var hasTarget = Targets.Any(each => test.Id == "" || each.Id == test.Id);
-        var refusal = !hasTarget ? $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}"
-            : _tests.Count == MaxTests ? "too many tests are under way; try again"
-            : Obstacle;
+        var refusal = FindTestRefusal(test);
         if (refusal is not null)
         {
             Refuse(test.Call, refusal, effects);
@@ -154,6 +160,16 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         _lastTest++;
         _tests[_lastTest] = test.Call;
         effects.Answer(_monitor.GetValueOrDefault(), new AlertTestOrdered(_lastTest, test.Id), isLast: false);
+    }
+
+    /// <summary>Returns why the test cannot start, or null if it can.</summary>
+    private string? FindTestRefusal(TestAlert test)
+    {
+        // An empty id selects all alerts.
+        var hasTarget = Targets.Any(each => test.Id == "" || each.Id == test.Id);
+        if (!hasTarget) return $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}";
+        if (_tests.Count == MaxTests) return "too many tests are under way; try again";
+        return Obstacle;
     }
 
     private void OnEnded(ClientCall call, Effects effects)
@@ -169,6 +185,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         _tests.Clear();
     }
 
+    /// <summary>
+    /// Sets the report timer to the time that remains of the timeout, or gives up the tests if none remains.
+    /// </summary>
     private void OnReportDue(Instant now, Effects effects)
     {
         var rest = ReportTimeout - (now - _reportedAt);
@@ -196,5 +215,5 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     }
 }
 
-/// <summary>The monitor should have reported by now.</summary>
+/// <summary>The timer after which <see cref="AlertBroker"/> checks that the monitor has reported in time.</summary>
 internal sealed record AlertReportDue : Alarm;

@@ -6,7 +6,10 @@ using Ocf.Resources;
 
 namespace Ocf.Alerts;
 
-/// <summary>One recipient of one alert, including the settings that it inherits from the alert.</summary>
+/// <summary>
+/// One recipient of one alert, including the settings that it inherits from the alert. <see cref="AlertBroker"/> sends
+/// these to the monitor, which runs the alert agent for each.
+/// </summary>
 /// <param name="Number">The recipient's position in the alert, from 1. Zero for an alert without recipients.</param>
 /// <param name="Parameters">Each as <c>NAME=VALUE</c> or <c>NAME@file=PATH</c>.</param>
 [Wire]

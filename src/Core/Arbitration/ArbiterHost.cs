@@ -106,7 +106,10 @@ internal sealed class ArbiterHost
         Invariant.That(sequence <= _written);
         _durable = Math.Max(_durable, sequence);
         while (_held.TryPeek(out var held) && held.After <= _durable)
-            _ports.Answer(_held.Dequeue().Call, held.Answer, fault: "");
+        {
+            _held.Dequeue();
+            _ports.Answer(held.Call, held.Answer, fault: "");
+        }
     }
 
     /// <summary>
@@ -118,19 +121,22 @@ internal sealed class ArbiterHost
         Persist();
     }
 
+    /// <summary>Issues the writes and deletions that the services have added to <c>_effects</c>.</summary>
     private void Persist()
     {
         for (var i = 0; i < _effects.Count; i++)
         {
             Invariant.That(_effects[i].Kind is EffectKind.Write or EffectKind.Delete);
-            if (_effects[i].Event is not Record record)
+            _written++;
+            if (_effects[i].Event is Record record)
             {
-                _disk.Delete(++_written, (RecordRange)_effects[i].Event);
-                continue;
+                _disk.Write(_written, record);
+                OnWrite?.Invoke(record);
             }
-
-            _disk.Write(++_written, record);
-            OnWrite?.Invoke(record);
+            else
+            {
+                _disk.Delete(_written, (RecordRange)_effects[i].Event);
+            }
         }
 
         _effects.Clear();

@@ -36,7 +36,8 @@ internal sealed class Allegiance(ChangeContext context)
     public Finding? Failure => _evidence.Failure;
 
     /// <summary>
-    /// Whether other nodes serve an unrelated (rival) history, and nobody is known to serve this node's.
+    /// Whether this node must stand down ("yield"): other nodes serve an unrelated (rival) history, and nobody is known
+    /// to serve this node's.
     /// </summary>
     private bool MustYield =>
         context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
@@ -144,6 +145,10 @@ internal sealed class Allegiance(ChangeContext context)
         !_hasDroppedRevision && context is { Cluster: null, Revision: > 0 }
         && _started.HasLeftoverFile && _started.IsEvidenceForeignTo(cluster);
 
+    /// <summary>
+    /// Writes the cluster id and generation beside the cluster file if they have changed. Logs an error if the node has
+    /// moved from another cluster into a newly founded one.
+    /// </summary>
     private void KeepEvidence(ClusterIdentity cluster, Effects effects)
     {
         var previous = _started.Evidence.Cluster;
@@ -164,6 +169,7 @@ internal sealed class Allegiance(ChangeContext context)
     private GenerationRole? RoleIn(ClusterGeneration next)
     {
         if (context.Generation?.Role == GenerationRole.StoodDown) return null;
+        // A restore loses no nodes, whereas a recovery names the nodes that it gives up.
         var isRestore = next.Lost.IsEmpty;
         if (isRestore && (_hasHistory || context.IsQuorate)) return null;
         if (!_hasHistory) return GenerationRole.Joiner;
@@ -172,8 +178,10 @@ internal sealed class Allegiance(ChangeContext context)
         return isFounder ? GenerationRole.Founder : GenerationRole.StoodDown;
     }
 
+    /// <summary>Stores the generation with this node's role in it, and ends this incarnation.</summary>
     private void Enter(ClusterGeneration next, GenerationRole role, Effects effects)
     {
+        // Omit the fields of a protocol level that this node does not support.
         if (!_started.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
         effects.Write(new GenerationRecord(next with { Role = role }));
         End(

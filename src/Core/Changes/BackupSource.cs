@@ -19,6 +19,7 @@ internal sealed class BackupSource(ChangeContext context)
     // a new backup.
     private ulong _next;
 
+    /// <summary>Returns the next part of the backup, or a refusal.</summary>
     public BackupTold Answer(GetBackup request)
     {
         if (context.IsRemote) return new("a remote node has no copy of the state: ask on a member");
@@ -29,8 +30,9 @@ internal sealed class BackupSource(ChangeContext context)
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
             var head = new BackupHead(date, context.EpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
-            _parts = new(Split(snapshot.Chunks, SizeOf).Select(some => new BackupPart(head, some, Entries: []))
-                .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, Pieces: [], some))));
+            var snapshotParts = Split(snapshot.Chunks, SizeOf).Select(some => new BackupPart(head, some, Entries: []));
+            var logParts = Split(entries, SizeOf).Select(some => new BackupPart(head, Pieces: [], some));
+            _parts = new(snapshotParts.Concat(logParts));
         }
 
         if (_parts is null || (request.Next != 0 && request.Next != _next))
@@ -44,6 +46,9 @@ internal sealed class BackupSource(ChangeContext context)
 
     private static int SizeOf(LogEntry entry) => StateLimits.Overhead + entry.Command.CountBytes();
 
+    /// <summary>
+    /// Splits the items into batches of about <see cref="PartBytes"/>. The last batch may be empty.
+    /// </summary>
     private static IEnumerable<List<T>> Split<T>(IReadOnlyList<T> items, Func<T, int> sizeOf)
     {
         var some = new List<T>();

@@ -49,9 +49,8 @@ internal sealed class EvidenceKeeper(ChangeContext context)
     {
         if (_open is not var (call, revision) || call.Id != kept.Id) return;
         var error = kept.Error[..Math.Min(kept.Error.Length, MaxError)];
-        var failure = error == "" ? null
-            : call.DropsRevision ? ForeignRevision.Of($"{revision}", error)
-            : Unwritten.Of(error);
+        Finding? failure = null;
+        if (error != "") failure = call.DropsRevision ? ForeignRevision.Of($"{revision}", error) : Unwritten.Of(error);
         if (failure != Failure)
             effects.Raise(failure is null
                 ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")

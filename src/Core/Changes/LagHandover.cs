@@ -28,6 +28,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
 
     public Connectivity? Connectivity { get; set; }
 
+    /// <summary>Makes this node leave if it is on the side of the split that would lose quorum.</summary>
     public void Check(Instant now, NodeSet lagging, Effects effects)
     {
         var cluster = context.Configuration;
@@ -36,7 +37,8 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
         var losesContact = lags && follower.ChangesAddresses;
         var others = FindDiffering(lags ? context.Present - lagging : context.Present & lagging, losesContact);
         var isSplit = !others.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
-        _since = isSplit ? _since ?? now : null;
+        if (isSplit) _since ??= now;
+        else _since = null;
         if (_since is not { } since || now - since > MaxDuration) return;
         effects.Raise(new DifferencesExpected());
         if (_isLeaving || (now - since < Grace && !losesContact)) return;

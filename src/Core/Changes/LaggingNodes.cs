@@ -31,6 +31,8 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     // The follower's current file access and when it began. The id is zero if there is none.
     private (long Id, Instant Since) _call;
     private NodeSet _avoided;
+
+    // No node is avoided before this time, because all nodes lagged until shortly before.
     private Instant _calmUntil;
     private long _timer;
 
@@ -66,6 +68,9 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
     }
 
+    /// <summary>
+    /// Handles the check timer: reports this node's own lag to the others, and updates the nodes to avoid.
+    /// </summary>
     /// <returns>False if the timer does not belong to this class.</returns>
     public bool TryCheck(Instant now, ChangeTimer timer, Effects effects)
     {

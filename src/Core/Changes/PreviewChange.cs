@@ -27,6 +27,7 @@ public sealed partial record PreviewChange(
         // No plan can be made if the file keeps none of the current members.
         if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true)
             return Previewed.Of(steps: null);
+        // The resources that the file deletes or redefines must stop, unless their agents can reload.
         var outdated =
             from each in cluster.Resources
             let index = next.FindResource(each.Id, each.Index)

@@ -15,9 +15,9 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// This folder changes and recovers the configuration of a cluster. <c>Reconfiguration</c> serves ordinary changes with
-/// the classes of the subfolders, and <c>LaggingNodes</c> tracks the nodes that cannot apply one. <c>Recovery</c>
-/// starts a new generation after quorum is lost, and <c>Allegiance</c> decides which history a node follows.
-/// <c>BackupSource</c> makes backups, and <c>Restoration</c> builds a store from one.
+/// the classes of the subfolders, and <c>LaggingNodes</c> tracks the nodes that cannot apply one.
+/// <see cref="Recovery"/> starts a new generation after quorum is lost, and <see cref="Allegiance"/> decides which
+/// history a node follows. <c>BackupSource</c> makes backups, and <see cref="Restoration"/> builds a store from one.
 /// </remarks>
 internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRecoveryCheck
 {
@@ -49,6 +49,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     // The previews that wait for their file to be parsed, each with the id of that call.
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
 
+    // The last comparison of the cluster file on disk with the running revision.
     private FileCompared? _file;
 
     private Reconfiguration(ChangeContext context)
@@ -77,8 +78,11 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
     public string? Obstacle => _follower.Obstacle;
 
-    public IEnumerable<Finding> Findings => _lagging.Findings.Prepend(_allegiance.Failure).Append(_driver.Stall)
-        .Append(_file is null ? null : FileDrift.Of(_file, _context.Configuration.Agreed)).OfType<Finding>()
+    public IEnumerable<Finding> Findings => _lagging.Findings
+        .Prepend(_allegiance.Failure)
+        .Append(_driver.Stall)
+        .Append(_file is null ? null : FileDrift.Of(_file, _context.Configuration.Agreed))
+        .OfType<Finding>()
         .Concat(_hold.Findings);
 
     public IEnumerable<Finding> Notices => _tombstones.Notices.Prepend(_driver.Notice).OfType<Finding>();
@@ -291,6 +295,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         state.Add("obstacle", Obstacle ?? "none");
     }
 
+    /// <summary>Starts a timer and returns its id. Returns null if the timeout is out of range.</summary>
     private long? TrySetTimer(TimeSpan timeout, Effects effects)
     {
         if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience) return null;
@@ -328,6 +333,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
             _reads[read] = (null, _reads[read].Request);
     }
 
+    /// <summary>Answers each request for the cluster file that need not or may not wait any longer.</summary>
     private void ServeReads(Effects effects)
     {
         if (_reads.Count == 0 || _follower.Running is not { } running) return;
@@ -341,10 +347,13 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
             var hasFailed = isBehind ? _follower.HasFailed(requested) : requested > 0 && text == "";
             var isSettled = _follower.IsAtRest && (!isBehind || hasFailed);
             if (read.Timer is not null && !isSettled) continue;
-            var obstacle = isBehind ? Obstacle ?? $"this node has not applied change {requested} yet"
-                : hasFailed
-                    ? $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why"
-                : "";
+            var obstacle = "";
+            if (isBehind)
+                obstacle = Obstacle ?? $"this node has not applied change {requested} yet";
+            else if (hasFailed)
+                obstacle =
+                    $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why";
+            // An empty file is sent as one empty part, so that the call still gets an answer.
             var parts = running.Content.Bytes.ToArray().Chunk(ConfigurationTold.MaxPart).DefaultIfEmpty([]).ToArray();
             foreach (var (i, part) in parts.Index())
                 effects.Answer(

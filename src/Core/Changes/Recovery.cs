@@ -20,9 +20,12 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     private ClusterGeneration? _next;
     private bool _supportsGenerations;
     private RecoverCluster? _request;
+
+    // The id of the call that parses the request's file, and its reply.
     private long _parsing;
     private FileParsed? _parsed;
 
+    /// <summary>Whether a recovery request is waiting for its answer.</summary>
     public bool IsAsked => _request is not null;
 
     /// <summary>
@@ -30,6 +33,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     /// </summary>
     public bool IsRestarting => _next is not null;
 
+    /// <summary>Returns the configuration with zero votes for the given nodes.</summary>
     public static ClusterConfiguration WithoutVotes(ClusterConfiguration cluster, NodeSet nodes) => cluster with
     {
         Nodes =
@@ -64,6 +68,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     public void Advance(Effects effects)
     {
         if (_request is not { } request || follower is not { IsAtRest: true, Running.Cluster: var running }) return;
+        // Unless the request is a dry run, which names no lost nodes, wait until its file is parsed.
         if (!request.Lost.IsEmpty && _parsed is null) return;
         _request = null;
         var plan = PlanOn(context.Self);
@@ -111,6 +116,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
                 + "--max-protocol-level");
         if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");
 
+        // A newcomer may have forgotten what earlier views agreed on, so it does not count as a survivor.
         var survivors = view.Nodes - view.Newcomers;
         if (survivors.IsEmpty && context.Generation?.Role == GenerationRole.Founder) survivors += context.Self;
         if (!survivors.Contains(node))
@@ -131,6 +137,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
             IsUndated: context.Cluster is null);
     }
 
+    /// <summary>Writes the new generation, and then installs the file with the new votes by a restart.</summary>
     private void Begin(RecoverCluster request, RecoveryPlan plan, ParsedFile file, Effects effects)
     {
         Invariant.That(context.View is not null);

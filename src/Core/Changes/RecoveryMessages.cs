@@ -50,5 +50,5 @@ internal sealed partial record RecoveryPlan(
 [Wire(40, 14), Since(3)]
 internal sealed partial record GenerationStored : Message;
 
-/// <summary>The node restarts with the history that it has stored.</summary>
+/// <summary>Ends this incarnation, so that the node restarts with the history that it has stored.</summary>
 internal sealed record GenerationEnded(string Why) : LifeOver(Why);

@@ -29,11 +29,19 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
     public ulong Epoch => FirstEpoch + EpochGaps.Within(date - _head.Date);
 
     /// <summary>Why the backup cannot be restored; null if it can.</summary>
-    public string? Objection =>
-        date < _head.Date - Day ? "the clock of this machine is before the date of the backup; set the clock"
-        : Epoch > EpochGaps.MaxEpoch ? $"epoch {Epoch} is above the limit of {EpochGaps.MaxEpoch}; check the clock"
-        : null;
+    public string? Objection
+    {
+        get
+        {
+            if (date < _head.Date - Day)
+                return "the clock of this machine is before the date of the backup; set the clock";
+            if (Epoch > EpochGaps.MaxEpoch)
+                return $"epoch {Epoch} is above the limit of {EpochGaps.MaxEpoch}; check the clock";
+            return null;
+        }
+    }
 
+    /// <summary>The epoch that gives the new generation its number. It does not depend on the current time.</summary>
     private ulong FirstEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
 
     private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);

@@ -13,8 +13,8 @@ public sealed record AgreedText(ulong Number, string Text)
     public static AgreedText None { get; } = new(Number: 0, Text: "");
 
     /// <summary>
-    /// The node has just learnt of the change, and the other nodes apply it at about the same time. False if the node
-    /// has found the change on its disk.
+    /// Whether the node has just learnt of the change, so that the other nodes apply it at about the same time. False
+    /// if the node has found the change on its disk.
     /// </summary>
     public bool IsNew { get; init; }
 

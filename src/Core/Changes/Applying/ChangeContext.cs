@@ -19,6 +19,7 @@ internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, Cl
 internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 {
     private readonly KnownStandings _standings = new();
+    // Whether fencing has reported at all. Without fencing there are no standings to wait for.
     private bool _hasFencing;
     private long _lastId;
 
@@ -117,10 +118,13 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// attached also restarts for a node removal, because its components still hold its last view, which includes the
     /// removed nodes.
     /// </summary>
-    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next) =>
-        IsRemote && !IsQuorate && View is { } last && !next.AllNodes.Contains(last.Nodes | last.Remotes)
-            ? ["nodes"]
-            : restarts(Configuration, next, Level);
+    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next)
+    {
+        var isDetachedRemote = IsRemote && !IsQuorate;
+        if (isDetachedRemote && View is { } last && !next.AllNodes.Contains(last.Nodes | last.Remotes))
+            return ["nodes"];
+        return restarts(Configuration, next, Level);
+    }
 
     /// <summary>
     /// Returns the epoch that a recovery or restore must skip past. It grows with the age of this history, so that the
@@ -141,8 +145,12 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     }
 
     /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
-    public bool CanSpare(NodeId node) => (Present & Configuration.MemberNodes) - node is { IsEmpty: false } staying
-        && new QuorumForecast(Quorum, Claimants: null).WouldWinAfterLeave(Configuration, staying);
+    public bool CanSpare(NodeId node)
+    {
+        var staying = (Present & Configuration.MemberNodes) - node;
+        if (staying.IsEmpty) return false;
+        return new QuorumForecast(Quorum, Claimants: null).WouldWinAfterLeave(Configuration, staying);
+    }
 
     /// <summary>Returns a new id for a call or a timer.</summary>
     public long NextId() => ++_lastId;

@@ -45,10 +45,17 @@ public sealed partial record ChangeConfiguration(
     /// </summary>
     internal bool IsOfProcedure { get; init; }
 
-    internal override string? Audited => IsDryRun
-        ? null
-        : (Command == "" ? "config apply" : string.Concat(Command.Select(each => char.IsControl(each) ? ' ' : each)))
-            + (IsForced ? " --force" : "");
+    internal override string? Audited
+    {
+        get
+        {
+            if (IsDryRun) return null;
+            var commandLine = Command == ""
+                ? "config apply"
+                : string.Concat(Command.Select(each => char.IsControl(each) ? ' ' : each));
+            return commandLine + (IsForced ? " --force" : "");
+        }
+    }
 
     ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
@@ -119,7 +126,8 @@ public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) :
 }
 
 /// <summary>
-/// One part of the cluster file. Concatenating the parts of all answers to the call gives the whole file.
+/// An answer to <see cref="GetConfiguration"/>, with one part of the cluster file. Concatenating the parts of all
+/// answers to the call gives the whole file.
 /// </summary>
 /// <param name="Revision">Zero before the first change.</param>
 /// <param name="Obstacle">Why the node does not run the revision that was asked for; else empty.</param>

@@ -14,7 +14,7 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    // The steps that this node has sent and that are not answered yet, by id.
+    // The callbacks for the steps that this node has sent and that are not answered yet, by id.
     private readonly SortedList<long, Action<KeyResult, Effects>> _sent = [];
 
     // The steps that this node's machine is running for a requester, by the id of the call.
@@ -46,6 +46,7 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         }
     }
 
+    /// <summary>Asks a node to run a step. A null node stands for a name that is not configured.</summary>
     /// <param name="then">Called exactly once with the result, even if the node does not answer.</param>
     public void Send(NodeId? node, KeyStep step, Effects effects, Action<KeyResult, Effects> then)
     {
@@ -61,6 +62,7 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         effects.After(Timeout, new ChangeTimer(id));
     }
 
+    /// <summary>Returns a failure that a later attempt may overcome.</summary>
     private static KeyResult Later(string why) => new(why, Arbiters: [], IsTransient: true);
 
     /// <summary>
@@ -70,14 +72,18 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         context.Configuration.FindNode(request.Node), request.Step, effects,
         (result, later) => later.Answer(request.Call, new KeyStepEnded(result)));
 
-    private KeyResult? Refusal(NodeId? node) =>
-        context.IsRemote ? new("a remote node only runs resources: ask on a member", Arbiters: [])
-        : !context.IsQuorate ? Later("this node has no quorum")
-        : context.Level < FeatureLevel.KeyRotation
-            ? new($"a rotation needs protocol level {FeatureLevel.KeyRotation}; first upgrade all nodes", Arbiters: [])
-        : node is not { } known || !context.Present.Contains(known) ? Later("it is away")
-        : _sent.Count == MaxWaiting ? Later($"{MaxWaiting} steps wait at this node")
-        : null;
+    /// <summary>Returns why no step can be sent to the node now, or null if one can.</summary>
+    private KeyResult? Refusal(NodeId? node)
+    {
+        if (context.IsRemote) return new("a remote node only runs resources: ask on a member", Arbiters: []);
+        if (!context.IsQuorate) return Later("this node has no quorum");
+        if (context.Level < FeatureLevel.KeyRotation)
+            return new(
+                $"a rotation needs protocol level {FeatureLevel.KeyRotation}; first upgrade all nodes", Arbiters: []);
+        if (node is not { } known || !context.Present.Contains(known)) return Later("it is away");
+        if (_sent.Count == MaxWaiting) return Later($"{MaxWaiting} steps wait at this node");
+        return null;
+    }
 
     private void OnWanted(NodeId from, KeyStepWanted wanted, Effects effects)
     {

@@ -40,6 +40,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     // The removed nodes for which proofs were requested, and those among them for which a proof has arrived.
     private NodeSet _asked;
     private NodeSet _answered;
+
+    // Whether a peer has reported that this node itself was removed.
     private bool _isRemoved;
 
     // The last revision with which a majority is known to have formed a view, and the nodes that remain in it.
@@ -108,6 +110,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         return true;
     }
 
+    /// <summary>Records that the nodes of the ending view were present until now.</summary>
     public void OnViewEnding(Instant now)
     {
         foreach (var node in context.Present) _presentAt[node.Index] = now;
@@ -130,6 +133,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// <summary>Lets the dismissed nodes join views again, because the revision could not be installed.</summary>
     public void Readmit(Effects effects) => Dismiss(NodeSet.Empty, effects);
 
+    /// <summary>Asks the remaining members for proofs that the nodes being removed are off.</summary>
     public void AskForProofs(ClusterConfiguration next, Effects effects)
     {
         var nodes = context.Configuration.AllNodes;
@@ -184,7 +188,8 @@ internal sealed class RemovalGuard(ChangeContext context)
         var isRecentlyLost = absence > cluster.Timing.Patience && absence < MaxAbsence;
         var isRemovalConfirmed = now - _confirmedAt[node.Index] < cluster.Timing.Patience;
         if (!isRecentlyLost || !isRemovalConfirmed || !cluster.AllNodes.Contains(node)) return false;
-        return cluster.LevelsOf(node) is [_, ..] levels && !levels.Any(level => level.Devices.Any(it => it.IsWatchdog));
+        if (cluster.LevelsOf(node) is not [_, ..] levels) return false;
+        return !levels.Any(level => level.Devices.Any(it => it.IsWatchdog));
     }
 
     private void OnStarted(Started started)
@@ -200,6 +205,7 @@ internal sealed class RemovalGuard(ChangeContext context)
                 effects.Send(from, new RemovalProof(node, incarnation));
     }
 
+    /// <summary>Records that the node's incarnation, and all earlier ones, have ended.</summary>
     /// <returns>The last incarnation that is known to have ended.</returns>
     private ulong Learn(NodeId node, ulong incarnation)
     {
@@ -214,8 +220,12 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Whether a view that this node has already accepted may include any of the nodes. They must not be dismissed
     /// then, because a member that alone refused an accepted view would be left out and fenced.
     /// </summary>
-    private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && _promised is var (joiners, installed)
-        && (joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0);
+    private bool MayJoin(NodeSet nodes)
+    {
+        if (nodes.IsEmpty || _promised is not var (joiners, installed)) return false;
+        // If membership has installed a newer view than the context knows, that view may include any node.
+        return joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0;
+    }
 
     /// <summary>
     /// Returns which of the nodes are off: known off to fencing, or absent with a proof that their last incarnation has
@@ -227,9 +237,14 @@ internal sealed class RemovalGuard(ChangeContext context)
         var off = nodes & context.KnownOff;
         // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember.
         if (PairRules.PeerMayWorkUnseen(context.Configuration))
-            nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
-        return off | (nodes - context.Present).Where(node =>
+        {
+            var remembersEarlierViews = context.View?.Newcomers.Contains(context.Self) == false;
+            nodes &= remembersEarlierViews ? _answered : NodeSet.Empty;
+        }
+
+        var provenOff = (nodes - context.Present).Where(node =>
             UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
+        return off | provenOff;
     }
 
     /// <summary>

@@ -36,15 +36,23 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     // The id of the call or timer that ends the current phase.
     private long _awaited;
+
+    // The id of the timer after which failed revisions are retried.
     private long _retry;
 
     private enum Phase
     {
         Idle,
+
+        /// <summary>Reading the file that the node started with.</summary>
         Reading,
         Parsing,
         Preparing,
+
+        /// <summary>Waiting until the nodes that the revision removes are off.</summary>
         AwaitingRemoval,
+
+        /// <summary>Giving the peers one token to learn of the commit.</summary>
         AwaitingPeers,
         Installing,
     }
@@ -134,8 +142,11 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         // Retry the revisions that failed after parsing. Those without a usable file stay skipped.
         if (id == _retry)
+        {
             foreach (var each in _pending)
-                each.IsSkipped &= each.File is null;
+                if (each.File is not null) each.IsSkipped = false;
+        }
+
         if (id != _awaited || _current is not { File: { } file } current) return;
         if (_phase == Phase.AwaitingPeers)
         {
@@ -147,6 +158,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         removal.ReportRemoved(current.Revision.Number, effects);
     }
 
+    /// <summary>Starts or continues the work on the newest revision that has not failed.</summary>
     /// <param name="needsFile">A client waits for <see cref="Running"/>.</param>
     public void Advance(bool needsFile, Effects effects)
     {
@@ -169,6 +181,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
     }
 
+    /// <summary>Whether the node gets another port, or keeps none of its addresses.</summary>
     private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
         now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
 
@@ -201,6 +214,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         effects.Ask(new PrepareRevision(Enter(Phase.Preparing), file, _isLive));
     }
 
+    /// <summary>Returns why the parsed file does not apply to this node, or null if it does.</summary>
     private string? WhyNotOurs(FileParsed parsed)
     {
         var name = context.Configuration.NameOf(context.Self);
@@ -228,6 +242,10 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         effects.After(context.Configuration.Timing.Token, new ChangeTimer(Enter(Phase.AwaitingRemoval)));
     }
 
+    /// <summary>
+    /// Installs the revision, or starts the wait for peers that precedes that. Returns false while a removed node may
+    /// still run.
+    /// </summary>
     private bool TryProceed(Pending current, ParsedFile file, Effects effects)
     {
         Invariant.That(Running is not null);
@@ -274,6 +292,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         effects.After(RetryInterval, new ChangeTimer(_retry));
     }
 
+    /// <summary>A committed revision that this node has not applied yet.</summary>
     private sealed class Pending(AgreedText revision)
     {
         public AgreedText Revision => revision;

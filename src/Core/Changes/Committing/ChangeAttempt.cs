@@ -30,6 +30,8 @@ internal sealed class ChangeAttempt(
     // The requested file once it is parsed, and the revision history once it is read.
     private ParsedFile? _file;
     private RevisionEntries? _history;
+
+    // The revision of the replicated state at which the history was read.
     private ulong _historyAt;
 
     // The result of the checks that ask the agents about parameters and the peers about keys.
@@ -40,6 +42,8 @@ internal sealed class ChangeAttempt(
 
     // The running configuration on which the checks rely. The attempt is void if it is replaced.
     private ClusterConfiguration? _base;
+
+    // The id of the call to the machine whose reply is outstanding, or null.
     private long? _awaited;
     private MemberTrial? _trial;
     private LearnerTrial? _learners;
@@ -63,12 +67,19 @@ internal sealed class ChangeAttempt(
     public bool MayHaveCommitted => _writer is { IsAtLast: true, Revision.Number: > 0 };
 
     /// <summary>What the attempt is waiting for, worded for the timeout message.</summary>
-    public string Delay =>
-        context.UnfencedPeer is { IsEmpty: false } peer ? DelayBy(context.Configuration.NameOf(peer.Lowest))
-        : _history is null || _writer is not null ? "a quorum has not answered"
-        : _awaited is not null || _trial is { IsOver: false } ? "the file or its agents are still being checked"
-        : _learners is { IsOver: false } ? "a new node has not answered all members"
-        : "not all members run the last change yet";
+    public string Delay
+    {
+        get
+        {
+            if (context.UnfencedPeer is { IsEmpty: false } peer)
+                return DelayBy(context.Configuration.NameOf(peer.Lowest));
+            if (_history is null || _writer is not null) return "a quorum has not answered";
+            if (_awaited is not null || _trial is { IsOver: false })
+                return "the file or its agents are still being checked";
+            if (_learners is { IsOver: false }) return "a new node has not answered all members";
+            return "not all members run the last change yet";
+        }
+    }
 
     public void Begin(Effects effects)
     {
@@ -210,6 +221,10 @@ internal sealed class ChangeAttempt(
         return false;
     }
 
+    /// <summary>
+    /// Runs the next outstanding check: the inspection, the reading of attributes, the rules, the trial on the members,
+    /// and the trial of new nodes. Returns true once all have passed.
+    /// </summary>
     /// <returns>False if the request has been decided, or is waiting for an answer.</returns>
     private bool TryAccept(ParsedFile running, ParsedFile file, Effects effects)
     {
@@ -266,6 +281,10 @@ internal sealed class ChangeAttempt(
     private bool AwaitsPruning(ParsedFile file) => _canCommit && !request.IsDryRun && context.Decisions is { } logged
         && DecisionLog.Read(logged)?.WouldRevive(context.Configuration, file.Cluster) == true;
 
+    /// <summary>
+    /// Returns the result of checking the agents' parameters and the peers' keys, or starts that check and returns
+    /// null.
+    /// </summary>
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (_inspected is not null) return _inspected;
@@ -276,6 +295,7 @@ internal sealed class ChangeAttempt(
         return null;
     }
 
+    /// <summary>Collects the objections of all rules and trials in <c>_objections</c>.</summary>
     private void Validate(ParsedFile running, ParsedFile file, ChangeInspected inspected)
     {
         var rules = new ChangeRules(context, file.Cluster)
@@ -304,6 +324,7 @@ internal sealed class ChangeAttempt(
                 _objections.ConvertAll(each => each == rules.QuorumLoss ? each with { CanBeForced = false } : each);
     }
 
+    /// <summary>Decides the request if it must be refused or is a dry run. Otherwise it may be committed.</summary>
     private void Conclude(ChangeInspected inspected)
     {
         if (!_canCommit)

@@ -28,14 +28,18 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     public int Count => _changes.Count;
 
     /// <summary>Returns the refusal for a request that cannot be queued on this node, or null if it can be.</summary>
-    public static ChangeDecided? RefusalOf(ChangeContext node, TimeSpan timeout, int waiting) =>
-        node.IsRemote ? Failure(node, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member")
-        : waiting >= MaxWaiting
-            ? Failure(node, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again")
-        : timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience
-            ? Failure(node, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour")
-        : null;
+    public static ChangeDecided? RefusalOf(ChangeContext node, TimeSpan timeout, int waiting)
+    {
+        if (node.IsRemote)
+            return Failure(node, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member");
+        if (waiting >= MaxWaiting)
+            return Failure(node, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again");
+        if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience)
+            return Failure(node, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour");
+        return null;
+    }
 
+    /// <summary>Queues a change and starts its timeout, or refuses it at once.</summary>
     /// <param name="then">If given, receives the answer instead of the client.</param>
     public void Add(ChangeConfiguration request, Effects effects, Action<ChangeDecided>? then = null)
     {
@@ -76,6 +80,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         attempt.OnCommandDone(done, effects);
     }
 
+    /// <summary>Works on the changes in order, until one has to wait or the queue is empty.</summary>
     public void Advance(Effects effects)
     {
         while (_changes is [var first, ..])
@@ -144,6 +149,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         }
     }
 
+    /// <summary>A queued request, with the id of its timeout timer and the view in which it arrived.</summary>
     private sealed record Waiting(long Timer, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? Then)
     {
         public void Answer(ChangeDecided answer, Effects effects)

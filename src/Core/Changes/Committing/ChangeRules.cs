@@ -53,16 +53,21 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>
     /// Returns the index of the key that remains when the change drops one of the two running keys; else null.
     /// </summary>
-    public static int? KeyToProve(ParsedFile now, ParsedFile next) =>
-        now.KeyFiles is [var key, var previous] && next.KeyFiles.Contains(key) != next.KeyFiles.Contains(previous)
-            ? next.KeyFiles.Contains(key) ? 0 : 1
-            : null;
+    public static int? KeyToProve(ParsedFile now, ParsedFile next)
+    {
+        if (now.KeyFiles is not [var key, var previous]) return null;
+        var keepsKey = next.KeyFiles.Contains(key);
+        var keepsPrevious = next.KeyFiles.Contains(previous);
+        if (keepsKey == keepsPrevious) return null;
+        return keepsKey ? 0 : 1;
+    }
 
     /// <summary>
     /// The objection to removing a node that is still a member. It is the only one that the node's leaving resolves.
     /// </summary>
     public static Objection StillMember(string node) => new($"'{node}' is a member; first run: ocf node leave {node}");
 
+    /// <summary>Returns the objections that follow from the two configurations and the state of the cluster.</summary>
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
@@ -149,6 +154,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         ConstraintConflict.AddedBy(_now, next).Take(ChangeDecided.MaxListed)
             .Select(each => new Objection(each.Explain(), CanBeForced: !each.IsCertain));
 
+    /// <summary>Objects if a node's number, name or kind would change, or its number would go to another node.</summary>
     private IEnumerable<Objection> JudgeNumbers()
     {
         foreach (var node in next.AllNodes)
@@ -210,6 +216,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         }
     }
 
+    /// <summary>
+    /// Objects to settings that need a higher protocol level, and to votes that would give a majority to nodes that may
+    /// not know the current quorum rules.
+    /// </summary>
     private IEnumerable<Objection> JudgeElectorate()
     {
         if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_now.Properties.IsFounded)
@@ -246,6 +256,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                     CanBeForced: true);
     }
 
+    /// <summary>Checks a change that arms or disarms fencing, which absent nodes would miss.</summary>
     private IEnumerable<Objection> JudgeArming()
     {
         var disarms = next.Properties.IsFencingDisarmed;
@@ -269,9 +280,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (KernelDlm.ObjectionTo(next) is { } why && KernelDlm.ObjectionTo(_now) is null)
             yield return new Objection(why);
         if (_now.Resources.FirstOrDefault(KernelDlm.IsController) is not { } dlm) yield break;
-        var harm = context.RestartsFor(next).Count > 0 ? "the restart of all nodes"
-            : next.Properties.IsFencingDisarmed && !_now.Properties.IsFencingDisarmed ? "an outage of the network"
-            : null;
+        string? harm = null;
+        if (context.RestartsFor(next).Count > 0) harm = "the restart of all nodes";
+        else if (next.Properties.IsFencingDisarmed && !_now.Properties.IsFencingDisarmed)
+            harm = "an outage of the network";
         if (harm is not null)
             yield return new Objection(
                 $"after {harm} the kernel's DLM would block until its nodes are fenced; force the change after: "
@@ -282,6 +294,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         foreach (var node in (_now.AllNodes & next.AllNodes) - context.KnownOff)
         {
+            // ArmedBoot serves only to compare the watchdog settings, so it needs no boot id.
             var now = ArmedBoot.Of(boot: "", _now.WatchdogOf(node));
             var then = ArmedBoot.Of(boot: "", next.WatchdogOf(node));
             if (now == then) continue;

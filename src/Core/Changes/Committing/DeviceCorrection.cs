@@ -29,6 +29,9 @@ internal static class DeviceCorrection
         };
     }
 
+    /// <summary>
+    /// Returns the device with the file's agent, parameters and timeout, or unchanged if they cannot safely be adopted.
+    /// </summary>
     private static FencingDevice Corrected(FencingDevice now, ClusterConfiguration file)
     {
         var next = file.Fencing.FirstOrDefault(each => each.Id == now.Id);

@@ -26,6 +26,8 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
     private readonly TrialResult?[] _results = new TrialResult?[NodeSet.Capacity];
     private NodeSet _asked;
     private NodeSet _awaited;
+
+    // The time that is left for answers. Each tick of the timer subtracts one heartbeat interval.
     private TimeSpan _rest;
 
     public bool IsOver => _awaited.IsEmpty || _rest <= TimeSpan.Zero;
@@ -85,6 +87,7 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
         _awaited -= node;
     }
 
+    /// <summary>Sends each peer that has not answered the part that it needs next, and sets the timer again.</summary>
     private void Repeat(Effects effects)
     {
         foreach (var node in (_awaited & context.Present) - context.Self) SendPart(node, effects);
@@ -105,6 +108,7 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
     private Objection? Judge(NodeId node)
     {
         var name = context.Configuration.NameOf(node);
+        // Match the node's result together with this node's own, whose key is the reference.
         return (_results[node.Index], _results[context.Self.Index]) switch
         {
             (null, _) => new(

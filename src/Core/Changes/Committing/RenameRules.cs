@@ -26,6 +26,7 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>The entries of all attributes; null until they are read.</summary>
     public IReadOnlyList<ClusterEntry>? Attributes { get; set; }
 
+    /// <summary>Whether the attributes must still be read, for the promotion scores and bans in them.</summary>
     public bool NeedsAttributes =>
         Attributes is null && _heirs.Length > 0 && next.Groups.Any(each => each.IsPromotable);
 
@@ -43,8 +44,9 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
                     $"'{ban.Name}' keeps an outdated replica of '{ban.Owner}' from its promotion, and would end with "
                     + "that id; wait until the replica has caught up", CanBeForced: true);
         // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
-        if (context is { Level: < FeatureLevel.Renames, Decisions: { } logged } && DecisionLog.Read(logged) is { } state
-            && Array.Find(_heirs, each => Regrouping.Pass(state, [each]) != state) is { From: { } lost })
+        if (context is not { Level: < FeatureLevel.Renames, Decisions: { } logged }) yield break;
+        if (DecisionLog.Read(logged) is not { } state) yield break;
+        if (Array.Find(_heirs, each => Regrouping.Pass(state, [each]) != state) is { From: { } lost })
             yield return new Objection(
                 $"the commands about '{lost}' would end with this change; first upgrade all nodes", CanBeForced: true);
     }

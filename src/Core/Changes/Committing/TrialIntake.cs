@@ -12,6 +12,7 @@ internal sealed class TrialIntake(ChangeContext context)
 {
     private readonly List<Trial> _trials = [];
 
+    /// <summary>Stores a part of a file, and then asks for the next part or starts the check.</summary>
     public void OnPart(NodeId from, TrialPart part, Effects effects)
     {
         if (part.View != context.View?.Id || context.Level < FeatureLevel.MemberTrials) return;
@@ -43,6 +44,7 @@ internal sealed class TrialIntake(ChangeContext context)
         effects.Ask(new TryFile(trial.Call, string.Concat(trial.Parts)));
     }
 
+    /// <summary>Sends the result of this machine's check to the node that requested it.</summary>
     public void OnTried(FileTried tried, Effects effects)
     {
         if (_trials.Find(each => each.Call == tried.Id) is not { } trial) return;

@@ -29,11 +29,7 @@ internal sealed class CancellationCalls(ChangeContext context, RevisionFollower 
 
     private void OnRequest(CancelProcedure request, Effects effects)
     {
-        var answer = ChangeQueue.RefusalOf(context, request.Timeout, Count)
-            ?? (!context.IsQuorate ? Answer(ChangeOutcome.Unavailable, "this node has no quorum; see 'ocf status'")
-                : context.Level < FeatureLevel.Cancellations
-                    ? Answer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Cancellations}")
-                : null);
+        var answer = ChangeQueue.RefusalOf(context, request.Timeout, Count) ?? FindClusterRefusal();
         if (answer is not null || driver.Last is not { IsOpen: true } open)
         {
             effects.Answer(request.Call, answer ?? Answer(ChangeOutcome.Unchanged, "no procedure is under way"));
@@ -42,6 +38,15 @@ internal sealed class CancellationCalls(ChangeContext context, RevisionFollower 
 
         _calls.Add(new Call(request, open.Goal, context.NextId()));
         effects.After(request.Timeout, new ChangeTimer(_calls[^1].Timer));
+    }
+
+    /// <summary>Returns the refusal if the cluster cannot cancel anything now; else null.</summary>
+    private ChangeDecided? FindClusterRefusal()
+    {
+        if (!context.IsQuorate) return Answer(ChangeOutcome.Unavailable, "this node has no quorum; see 'ocf status'");
+        if (context.Level < FeatureLevel.Cancellations)
+            return Answer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Cancellations}");
+        return null;
     }
 
     /// <summary>Advances one cancellation. Returns its answer, or null while it must wait.</summary>

@@ -104,6 +104,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         call.Check.Advance(effects);
         if (call.Check.End is not { } end) return null;
         call.Remarks = call.Check.Remarks;
+        // Again means that the check is repeated later, and Reached that the goal holds already.
         if (end == RoundEnd.Again) return null;
         if (end == RoundEnd.Reached) return Answer(ChangeOutcome.Unchanged, objections: []);
         if (end != RoundEnd.Acceptable)
@@ -111,26 +112,33 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable, call.Remarks);
         driver.Store(procedure, effects);
         call.IsStored = true;
+        // A procedure that is kept only in memory is stored at once, so the call follows it from now on.
         call.Follows = !driver.IsStoring;
         call.Remarks = [];
         return null;
     }
 
-    private static ChangeDecided ResultOf(Procedure ended) => new(
-        ended.State == ProcedureState.Done ? ChangeOutcome.Committed
-        : ended.State == ProcedureState.Refused ? ChangeOutcome.Refused
-        : ChangeOutcome.Unknown,
-        ended.Revision,
-        ended.State == ProcedureState.Abandoned
-            ? [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks]
-            : ended.Remarks,
-        RestartsFor: [], Reloadable: []);
+    private static ChangeDecided ResultOf(Procedure ended)
+    {
+        var outcome = ended.State switch
+        {
+            ProcedureState.Done => ChangeOutcome.Committed,
+            ProcedureState.Refused => ChangeOutcome.Refused,
+            _ => ChangeOutcome.Unknown,
+        };
+        IReadOnlyList<Objection> objections = ended.Remarks;
+        if (ended.State == ProcedureState.Abandoned)
+            objections =
+                [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks];
+        return new(outcome, ended.Revision, objections, RestartsFor: [], Reloadable: []);
+    }
 
     private ChangeDecided TimeOut(Call call)
     {
-        var why = call.Follows ? "the cluster goes on with it"
-            : driver.Last is { State: ProcedureState.Running } other ? $"'{other.Goal.Command}' is under way"
-            : "a quorum or a member has not answered";
+        string why;
+        if (call.Follows) why = "the cluster goes on with it";
+        else if (driver.Last is { State: ProcedureState.Running } other) why = $"'{other.Goal.Command}' is under way";
+        else why = "a quorum or a member has not answered";
         return Answer(
             call.IsStored || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
             [new($"timed out: {why}"), .. call.Follows ? driver.Last?.Remarks ?? [] : call.Remarks]);

@@ -52,9 +52,10 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     /// <summary>The latest procedure; null before the first one of this generation.</summary>
     public Procedure? Last { get; private set; }
 
-    /// <summary>A write of this node is under way.</summary>
+    /// <summary>Whether this node is writing the procedure to the log.</summary>
     public bool IsStoring { get; private set; }
 
+    /// <summary>Whether a procedure is open, or a node is still reported as draining.</summary>
     public bool IsAtWork => Last is { IsOpen: true } || !_draining.IsEmpty;
 
     /// <summary>The node that the open procedure removes.</summary>
@@ -69,6 +70,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
             last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
         : null;
 
+    /// <summary>The finding that a procedure is under way; null if none is open.</summary>
     public Finding? Notice => Last is { IsOpen: true } last
         ? (CanCancel && _context.Level >= FeatureLevel.Cancellations ? UnderWay : Finishing).Of(last.Goal.Command)
         : null;
@@ -82,6 +84,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         _ => false,
     };
 
+    /// <summary>Creates a round for the procedure's kind.</summary>
     /// <param name="asked">This node's components if the round is only a check; else null.</param>
     public ProcedureRound RoundOf(Procedure procedure, Stack? asked, bool hasWaited = false) =>
         procedure.Goal.Kind switch
@@ -133,6 +136,9 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         if (_round?.End is not null) _round = null;
     }
 
+    /// <summary>
+    /// Runs the current round if this node drives the procedure, and stores the new state that its result leads to.
+    /// </summary>
     public void Advance(Instant now, Effects effects)
     {
         Drain(effects);
@@ -203,8 +209,10 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     /// </summary>
     private bool IsLeavingNodeBack => Leaving is { } node && _context.Present.Contains(node);
 
+    /// <summary>The state in which the procedure ends if it fails. A removal may have made its node leave.</summary>
     private ProcedureState Failure => Leaving is null ? ProcedureState.Refused : ProcedureState.Abandoned;
 
+    /// <summary>Returns the state that the procedure enters after a round, or null to keep its state.</summary>
     private ProcedureState? StateAfter(RoundEnd? end, bool isOverdue, bool isSlow) => end switch
     {
         RoundEnd.Reached => ProcedureState.Done,

@@ -4,6 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Changes;
 
+/// <summary>The changes that the cluster carries out in several steps, as a <see cref="Procedure"/>.</summary>
 internal enum ProcedureKind
 {
     AddNode,
@@ -25,6 +26,7 @@ internal sealed partial record ProcedureGoal(
 {
     public string Name => Node?.Name ?? "";
 
+    /// <summary>The <c>ocf</c> subcommand that requests this goal, for messages and the audit trail.</summary>
     public string Command => Kind == ProcedureKind.RotateKey
         ? "cluster rotate-key"
         : $"node {(Kind == ProcedureKind.AddNode ? "add" : "remove")} {Name}";

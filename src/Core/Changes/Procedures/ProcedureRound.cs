@@ -36,6 +36,7 @@ internal sealed record ProcedureTools(
 internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure, bool isCheck)
 {
     private readonly ViewId? _view = tools.Context.View?.Id;
+
     // The id of the call that edits the file, or zero before it is made.
     private long _call;
     private Reply? _reply;
@@ -44,11 +45,13 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
 
     public RoundEnd? End { get; private set; }
 
+    /// <summary>The objections and notes for the operator that this round has collected.</summary>
     public List<Objection> Remarks { get; } = [];
 
     /// <summary>Whether the round has submitted a change that is undecided and may still be committed.</summary>
     public bool IsChanging => _isSubmitted && _decided is null;
 
+    /// <summary>Whether the view or the configuration has changed, so that a new round must replace this one.</summary>
     public bool IsOutdated =>
         !IsChanging && (_view != Context.View?.Id || !ReferenceEquals(Cluster, Context.Configuration));
 
@@ -69,6 +72,7 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
     /// </summary>
     protected bool AreVotesInForce => Context.View?.Votes == VoteChange.HashOf(Cluster);
 
+    /// <summary>Whether any remark blocks the procedure: it cannot be forced, or the procedure is not forced.</summary>
     protected bool HasObjection => Remarks.Exists(each => !each.CanBeForced || !procedure.IsForced);
 
     public virtual void Handle(Event @event)
@@ -87,6 +91,7 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
     /// </summary>
     protected abstract RoundEnd? Run(ParsedFile running, Effects effects);
 
+    /// <summary>Makes the reason the first remark, and returns the given result.</summary>
     protected RoundEnd Because(RoundEnd end, string why)
     {
         // A UTF-16 unit takes at most three bytes, so 666 of them fit the limit of 2000 bytes.
@@ -96,6 +101,7 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
 
     /// <summary>Edits the running file, and has the result validated or committed. A round does that once.</summary>
     /// <param name="onRefusal">What a refusal means at this step.</param>
+    /// <returns>The result of the round, or null while the edit or the change is in progress.</returns>
     protected RoundEnd? Change(Func<long, EditFile> edit, RoundEnd onRefusal, Effects effects)
     {
         if (_call == 0)

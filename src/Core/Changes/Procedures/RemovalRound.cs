@@ -15,9 +15,14 @@ namespace Ocf.Changes;
 internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, Stack? asked)
     : ProcedureRound(tools, procedure, isCheck: asked is not null)
 {
+    // The command that makes the node leave, and the event that reports its end.
     private OperatorCommand? _leave;
     private RemovalLeaveEnded? _ended;
+
+    // The result of validating or committing the file without the node; null while that is in progress.
     private RoundEnd? _changed;
+
+    // The request for the resource manager's forecast of the leave, and its answer.
     private RemovalConsidered? _question;
     private RemovalForeseen? _foreseen;
 
@@ -40,6 +45,8 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
         var isPresent = Context.Present.Contains(node);
         if (isPresent && !IsCheck) return Leave(node, effects);
         _changed ??= Change(id => new EditOutNode(id, running.Content, Goal.Name), RoundEnd.Blocked, effects);
+        // If the node is still present, this round is only a check. It goes on to check the leave, unless the change
+        // has an objection that cannot be forced.
         var judgesLeave = isPresent && _changed is RoundEnd.Acceptable or RoundEnd.Blocked
             && Remarks.TrueForAll(each => each.CanBeForced);
         return judgesLeave ? CheckLeave(node, effects) : _changed;
@@ -59,8 +66,12 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
             effects.Raise(_question);
         }
         if (_foreseen is not var (_, obstacle, lost)) return null;
-        foreach (var id in obstacle == LeaveObstacle.None ? lost : [])
-            Remarks.Add(new($"no other node would run '{id}'; see 'ocf why {id}'", CanBeForced: true));
+        if (obstacle == LeaveObstacle.None)
+        {
+            foreach (var id in lost)
+                Remarks.Add(new($"no other node would run '{id}'; see 'ocf why {id}'", CanBeForced: true));
+        }
+
         return obstacle switch
         {
             LeaveObstacle.StillDraining => Because(RoundEnd.Again, $"the resources of {Goal.Name} are still moving"),

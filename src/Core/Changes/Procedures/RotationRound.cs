@@ -17,6 +17,8 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
 
     // For each action that has been sent: the result from each of the nodes, or null until that node answers.
     private readonly SortedList<KeyAction, KeyResult?[]> _results = [];
+
+    // The id of the call that generates the new key, or zero before it is made; and its reply.
     private long _making;
     private KeyMade? _made;
 
@@ -44,6 +46,7 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         if (hasBoth && wantsAnotherKey)
             return Because(
                 RoundEnd.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
+        // Once the first revision is committed the rotation must finish, so an obstacle then only delays it.
         var obstacle = isFirst || IsCheck ? RoundEnd.Blocked : RoundEnd.Again;
         if (AskAll(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
         if (FailureOf(reports) is { } failure)
@@ -52,13 +55,16 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         Remarks.AddRange(Absences());
         if (!IsCheck || isFirst) Remarks.AddRange(LaggingArbiters(reports, isFirst));
         if (HasObjection) return obstacle;
-        if (IsCheck && !(isFirst && Goal.NewKey != "")) return RoundEnd.Acceptable;
+        // A check goes on only to validate the first revision, which it can do only if the new key exists already.
+        var canValidateFirstRevision = isFirst && Goal.NewKey != "";
+        if (IsCheck && !canValidateFirstRevision) return RoundEnd.Acceptable;
         if (isFirst) return Introduce(running, reports, effects);
         return hasBoth
             ? Change(id => new EditKeys(id, running.Content, key, PreviousKey: ""), obstacle, effects)
             : Delete(effects);
     }
 
+    /// <summary>Objects to each absent node, because it would miss the new key.</summary>
     private IEnumerable<Objection> Absences() => (Cluster.AllNodes - Context.Present).Select(node =>
         ChangeRules.LeftWithOldKey(Cluster, node) ?? new Objection(
             $"{Cluster.NameOf(node)} is away and would miss the new key, and could return only by 'ocf cluster "
@@ -74,6 +80,10 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
                 $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
                 + "'ocf arbiter request', and 'admit' with --force there", CanBeForced: isFirst || hasWaited));
 
+    /// <summary>
+    /// Generates the new key and stores it on all nodes, unless the goal names one. Then submits the revision with both
+    /// keys.
+    /// </summary>
     private RoundEnd? Introduce(ParsedFile running, KeyResult[] reports, Effects effects)
     {
         if (Goal.NewKey == "")
@@ -109,11 +119,13 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
             : Because(RoundEnd.Reached, $"delete the old key {Goal.OldKey} yourself on {failure}");
     }
 
+    /// <summary>Returns the errors with the names of their nodes, or null if all nodes succeeded.</summary>
     private string? FailureOf(KeyResult[] results) => results.All(each => each.Error == "")
         ? null
         : string.Join("; ", _nodes.Zip(results).Where(each => each.Second.Error != "")
             .Select(each => $"{Cluster.NameOf(each.First)}: {each.Second.Error}"));
 
+    /// <summary>Sends the action to every node at the first call, and returns their results.</summary>
     /// <returns>Null until every node has answered while running this revision or a later one.</returns>
     private KeyResult[]? AskAll(KeyAction action, string file, Effects effects)
     {

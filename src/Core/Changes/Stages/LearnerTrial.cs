@@ -14,6 +14,8 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
 
     private readonly NodeSet _learners = next.AllNodes - context.Configuration.AllNodes;
     private readonly long _timer = context.NextId();
+
+    // How many of the commands that write the learners' stage entries have completed.
     private int _invited;
     private bool _isOverdue;
 
@@ -32,6 +34,7 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
         _isOverdue |= @event is ChangeTimer timer && timer.Id == _timer;
     }
 
+    /// <summary>Objects to each learner that has not had a round trip with every member.</summary>
     public IEnumerable<Objection> Judge(bool canBeForced) =>
         from node in _learners
         let members = UnreachedBy(node)
@@ -45,6 +48,10 @@ internal sealed class LearnerTrial(ChangeContext context, NodeStages stages, Clu
     /// Returns the members that have had no round trip with the learner. Answers are ignored until this trial's entries
     /// are written, because they belong to an earlier attempt.
     /// </summary>
-    private NodeSet UnreachedBy(NodeId learner) => (context.Present & context.Configuration.MemberNodes)
-        - (_invited < _learners.Count ? NodeSet.Empty : stages.ReachedBy(learner));
+    private NodeSet UnreachedBy(NodeId learner)
+    {
+        var members = context.Present & context.Configuration.MemberNodes;
+        var reached = _invited < _learners.Count ? NodeSet.Empty : stages.ReachedBy(learner);
+        return members - reached;
+    }
 }

@@ -32,6 +32,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
 
     // Whether a write that settles an entry is in progress.
     private bool _isSettling;
+
+    // Whether the timer has fired since the last call of Advance.
     private bool _isDue;
     private long _timer;
 
@@ -203,12 +205,17 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     private void ReachOutsiders(Effects effects) => effects.Ask(
         new ReachOutsiders(context.NextId(), _outsiders) { AcceptsStrangers = _acceptsStrangers, Keys = _keys });
 
+    /// <summary>Sends a stage report to the node if it is a learner that is not configured yet.</summary>
     private void Probe(Known known, Effects effects)
     {
         if (context.IsCurrent && known.Entry is { Stage: NodeStage.Learner, Node.Id: var node }
             && !context.Configuration.AllNodes.Contains(node)) Report(known, effects);
     }
 
+    /// <summary>
+    /// Handles a message from a node outside the configuration: answers a removed node's heartbeat, or records a
+    /// learner's round trips.
+    /// </summary>
     private void OnOutsider(Known known, Message message, Effects effects)
     {
         if (known.Entry.Stage == NodeStage.Removed && message is Heartbeat) Report(known, effects);
@@ -254,7 +261,8 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(ClearAttributes(entry));
         var next = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
         _isSettling = true;
-        effects.Raise(context.InThisView(new([new(entry.Key, known.Position), new(next, Revision: 0)], actions), this));
+        var command = new StateCommand([new(entry.Key, known.Position), new(next, Revision: 0)], actions);
+        effects.Raise(context.InThisView(command, this));
     }
 
     /// <summary>
@@ -264,6 +272,7 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
         StateActionKind.Renew, AttributeName.PermanentKeyOf(entry.Node.Name),
         context.Revision.ToString(CultureInfo.InvariantCulture));
 
+    /// <summary>A stage entry with the log position at which it was written.</summary>
     private sealed record Known(StageEntry Entry, ulong Position)
     {
         /// <summary>The members with which a learner has had a round trip; null until it has answered.</summary>

@@ -24,6 +24,8 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
     private bool _hasStoodDown;
     private bool _hearsPeers;
     private bool _isLeaving;
+
+    // Whether this node, having stood down, has stopped its resources.
     private bool _isIdle;
     private long _timer;
 
@@ -77,10 +79,12 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         if (_hasStoodDown) AskMembers(effects);
     }
 
+    /// <summary>Whether the report names this node, and no other cluster. An unknown cluster id matches any.</summary>
     private bool IsForThisNode(StageReport report) => _supportsStages
         && report.Name == context.Configuration.NameOf(context.Self)
         && (report.Cluster == 0 || report.Cluster == (context.Cluster?.Id ?? report.Cluster));
 
+    /// <summary>Asks the members whether this node is still removed, and sets the timer to ask again.</summary>
     private void AskMembers(Effects effects)
     {
         effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_isIdle));
@@ -88,8 +92,10 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
     }
 
+    /// <summary>Adopts the stage that a member reports, unless it is outdated. A learner also answers.</summary>
     private void OnReport(NodeId from, StageReport report, Effects effects)
     {
+        // The revision of a removal can be compared with this node's revisions only within one generation.
         var isComparable = report is { Stage: NodeStage.Removed, RemovedBy: > 0 }
             && report.Generation == context.GenerationNumber;
         if (isComparable && stages.AddedBy > report.RemovedBy && context.Level >= FeatureLevel.Strangers)
@@ -103,7 +109,8 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         // pair.
         var isOutdated = report.Stage == NodeStage.Removed && !(isComparable && context.IsCurrent)
             && (report.Revision <= context.Revision || report.Revision < follower.Newest);
-        if (isOutdated || (report.Revision, report.Position).CompareTo((_last.Revision, _last.Position)) < 0) return;
+        var isOlderThanLast = (report.Revision, report.Position).CompareTo((_last.Revision, _last.Position)) < 0;
+        if (isOutdated || isOlderThanLast) return;
         var previous = _last;
         var wasRemoved = IsRemoved;
         _last = new StageRecord(report.Stage, context.GenerationNumber, report.Revision, report.Position);

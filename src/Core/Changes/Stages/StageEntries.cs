@@ -57,6 +57,7 @@ internal enum TombstoneState
 /// <summary>Encodes a wire record as the Base64 value of an entry in the replicated state, and decodes it.</summary>
 internal static class EntryText
 {
+    /// <summary>Returns the action that stores the record under the key.</summary>
     public static StateAction WriteOf<T>(string key, T part)
         where T : IWirePart<T> => new(StateActionKind.Set, key, Convert.ToBase64String(part.Pack().Bytes.Span));
 

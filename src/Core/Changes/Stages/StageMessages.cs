@@ -82,5 +82,5 @@ internal sealed partial record ClearTombstone([Max(255)] string Node, bool IsDry
         : $"node remove --wiped {string.Concat(Node.Select(each => char.IsControl(each) ? ' ' : each))}";
 }
 
-/// <summary>The node restarts in the stage that it has stored.</summary>
+/// <summary>Ends this incarnation, so that the node restarts in the stage that it has stored.</summary>
 internal sealed record StageChanged(string Why) : LifeOver(Why);

@@ -28,6 +28,8 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
 
     // The newest revision in the replicated state when it was loaded.
     private ulong _storedRevision;
+
+    // Whether the replicated state has been up to date at some time in this incarnation.
     private bool _wasCurrent;
 
     // Whether the node has applied the stored revision, or has got as far with it as it can.
@@ -57,12 +59,14 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
         }
     }
 
+    /// <summary>Decides whether starts must be held back, and reports each change of that decision.</summary>
     public void Advance(Instant now, Effects effects)
     {
         if (!_active.IsEmpty)
             _active = (_active - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
-        _hasApplied |= _wasCurrent
-            && (context.Revision >= _storedRevision || (follower.Newest >= _storedRevision && follower.IsAtRest));
+        var hasRevision = context.Revision >= _storedRevision;
+        var hasTriedRevision = follower.Newest >= _storedRevision && follower.IsAtRest;
+        _hasApplied |= _wasCurrent && (hasRevision || hasTriedRevision);
         var waitsForRemoved = !_active.IsEmpty || now < _listensUntil;
         if (waitsForRemoved && _timer == 0)
         {
@@ -92,6 +96,7 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
         }
     }
 
+    /// <summary>Infers from a removed node's message whether it may still run resources.</summary>
     private void OnRemovedNode(Instant now, OutsiderHeard heard, Effects effects)
     {
         var isSuspected = _active.Contains(heard.Node) || now < _listensUntil;

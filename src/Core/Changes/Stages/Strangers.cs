@@ -7,9 +7,10 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Lets a node without quorum fetch a revision from a node that was added while it was away
-/// (a-node-that-missed-the-return-of-another-joins-it). The sender has the cluster key, but so has a removed node,
-/// which may have made revisions of its own. So a node with a tombstone must show that it was added again.
+/// Lets a node without quorum fetch a revision from a "stranger": a node that was added while it was away, and so is
+/// not in its configuration (a-node-that-missed-the-return-of-another-joins-it). The sender has the cluster key, but so
+/// has a removed node, which may have made revisions of its own. So a node with a tombstone must show that it was added
+/// again.
 /// </summary>
 internal sealed class Strangers(ChangeContext context, NodeStages stages, RemovalGuard removal)
 {

@@ -123,10 +123,12 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         }
     }
 
+    /// <summary>Whether the removed node's key has been replaced, and its open tombstone has no copy yet.</summary>
     private bool LacksRetiredKey(StageEntry entry) =>
         entry is { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }
         && entry.RetiredKey.Bytes.IsEmpty && follower.Running?.KeyFiles.Contains(entry.KeyFile) == false;
 
+    /// <summary>Returns the cached content of a replaced key, or starts reading it unless a read is running.</summary>
     /// <returns>Empty until the machine has read the key.</returns>
     private Payload FindRetiredKey(string file, Effects effects)
     {
@@ -136,6 +138,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         return default;
     }
 
+    /// <summary>Returns a command that rewrites the entries, provided that each is still at its position.</summary>
     private static StateCommand Replace((StageEntry Entry, ulong Position)[] entries) => new(
         [.. entries.Select(each => new StateCondition(each.Entry.Key, each.Position))],
         [.. entries.Select(each => EntryText.WriteOf(each.Entry.Key, each.Entry))]);
@@ -164,21 +167,13 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 + "'ocf node remove --wiped NODE' to free its number");
     }
 
+    /// <summary>Marks the tombstones of the named node as wiped.</summary>
     private void Clear(ClearTombstone request, Effects effects)
     {
         var named = stages.Tombstones.Where(each => NodeName.Same(each.Entry.Node.Name, request.Node))
             .ToArray();
         var open = Array.FindAll(named, each => each.Entry.Tombstone != TombstoneState.Wiped);
-        var answer = context.IsRemote || !context.IsCurrent
-                ? Answer(ChangeOutcome.Unavailable, "this node is no member with quorum; see 'ocf status'")
-            : context.Level < FeatureLevel.Tombstones
-                ? Answer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first")
-            : named.Length == 0 && context.Configuration.FindNode(request.Node) is not null
-                ? Answer(ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped")
-            : named.Length == 0 ? Answer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'")
-            : open.Length == 0 ? Answer(ChangeOutcome.Unchanged)
-            : request.IsDryRun ? Answer(ChangeOutcome.Acceptable)
-            : null;
+        var answer = AnswerWithoutWriting(request, named.Length, open.Length);
         if (answer is not null)
         {
             effects.Answer(request.Call, answer);
@@ -188,6 +183,21 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         var wiped = Array.ConvertAll(
             open, each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
         effects.Raise(context.InThisView(Replace(wiped), request));
+    }
+
+    /// <summary>Returns the answer if the request needs no write, or null if tombstones must be marked wiped.</summary>
+    private ChangeDecided? AnswerWithoutWriting(ClearTombstone request, int matchCount, int notWipedCount)
+    {
+        if (context.IsRemote || !context.IsCurrent)
+            return Answer(ChangeOutcome.Unavailable, "this node is no member with quorum; see 'ocf status'");
+        if (context.Level < FeatureLevel.Tombstones)
+            return Answer(ChangeOutcome.Refused, $"that needs protocol level {FeatureLevel.Tombstones}; upgrade first");
+        if (matchCount == 0 && context.Configuration.FindNode(request.Node) is not null)
+            return Answer(ChangeOutcome.Refused, $"'{request.Node}' is configured; first remove it without --wiped");
+        if (matchCount == 0) return Answer(ChangeOutcome.Invalid, $"the cluster has removed no node '{request.Node}'");
+        if (notWipedCount == 0) return Answer(ChangeOutcome.Unchanged);
+        if (request.IsDryRun) return Answer(ChangeOutcome.Acceptable);
+        return null;
     }
 
     private ChangeDecided Answer(ChangeOutcome outcome, string? why = null) =>
