@@ -17,7 +17,7 @@ public static class AgentActions
     public static bool ChangesState(this AgentAction action) =>
         action is not (AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload);
 
-    /// <summary>The word by which an agent is called (RA API 1.1).</summary>
+    /// <summary>Returns the argument with which an agent is called for the action (Resource Agent API 1.1).</summary>
     public static string Word(this AgentAction action) => action switch
     {
         AgentAction.Start => "start",

@@ -2,9 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>From the host: a command of an operator has arrived at this node, or has been answered.</summary>
-/// <param name="Date">The wall clock in seconds since 1970.</param>
-/// <param name="IsRestricted">The user is no administrator.</param>
+/// <summary>Raised by the host when an operator's command arrives at this node, and when it is answered.</summary>
+/// <param name="Date">The wall-clock time in seconds since 1970.</param>
+/// <param name="IsRestricted">The user is not an administrator.</param>
 public sealed record CommandAudited(string User, string Command, string Outcome, long Date, bool IsRestricted) : Event;
 
 /// <summary>
@@ -14,8 +14,8 @@ public sealed record CommandAudited(string User, string Command, string Outcome,
 internal sealed class AuditedCalls(IClock clock)
 {
     /// <summary>
-    /// The most open calls that are tracked. The oldest is evicted, because a client that has gone may never be
-    /// answered.
+    /// The maximum number of unanswered commands that are tracked. Beyond it the oldest is evicted, because a client
+    /// that has disconnected may never be answered.
     /// </summary>
     private const int MaxOpen = 1000;
 

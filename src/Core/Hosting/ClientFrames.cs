@@ -9,20 +9,21 @@ namespace Ocf.Hosting;
 /// </summary>
 public static class ClientFrames
 {
-    /// <summary>Where nodes put their sockets, each under its own name.</summary>
+    /// <summary>The directory in which each node creates a socket with its own name.</summary>
     public const string SocketFolder = "/run/ocf";
 
     public const int HeaderLength = 4;
 
-    /// <summary>The most bytes that a request may have; a longer one ends the connection.</summary>
+    /// <summary>The maximum length of a request, in bytes. A longer one ends the connection.</summary>
     public const int MaxAsk = 64 << 10;
 
-    /// <summary>The most bytes that a frame from the node to its client may have.</summary>
+    /// <summary>The maximum length of a frame from the node to its client, in bytes.</summary>
     public const int MaxTold = 1 << 20;
 
     // Reused, because growing a new buffer for each frame would cost more than the encoding.
     [ThreadStatic] private static WireWriter? _writer;
 
+    /// <summary>Encodes a frame, with its length header, into a new array.</summary>
     public static byte[] Encode<T>(T frame)
         where T : IWirePart<T>
     {
@@ -68,7 +69,7 @@ public static class ClientFrames
 /// The number of the call, chosen by the client. It must be above zero and above every call that was cancelled or lost,
 /// and must differ from all open calls.
 /// </param>
-/// <param name="Request">Absent: the client wants no more answers to that call.</param>
+/// <param name="Request">The request; null to cancel the call, so that the client gets no more answers to it.</param>
 /// <param name="HasFailed">Only for a cancellation: the call ends as if its client had died.</param>
 [Wire]
 public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Since(2)] bool HasFailed = false);
@@ -76,7 +77,7 @@ public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Sin
 /// <summary>A frame from a node to its client: an answer or a refusal.</summary>
 /// <param name="Why">A human-readable reason, if the request was refused.</param>
 /// <param name="Standing">The node's view and quorum state when it answered.</param>
-/// <param name="IsLast">The call is over.</param>
+/// <param name="IsLast">This is the last frame of the call.</param>
 [Wire]
 public sealed partial record ClientTold(
     ulong Call,
@@ -89,7 +90,7 @@ public sealed partial record ClientTold(
     public const int MaxWhy = 200;
 }
 
-/// <summary>What became of a request.</summary>
+/// <summary>Whether the node has answered a request, or why it has not.</summary>
 public enum ClientStatus
 {
     Answered,
@@ -103,6 +104,6 @@ public enum ClientStatus
     /// <summary>The client did not read its answers in time, and some of them are lost. It has to ask again.</summary>
     Lost,
 
-    /// <summary>The user of the client may not ask that.</summary>
+    /// <summary>The client's user is not permitted to make this request.</summary>
     Forbidden,
 }

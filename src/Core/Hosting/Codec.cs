@@ -30,9 +30,13 @@ public sealed class Codec : IMessageReader
         }
     }
 
-    /// <summary>Every message and record that there is, by their numbers.</summary>
+    /// <summary>The wire forms of all known message and record types, in the order of their tags.</summary>
     public IEnumerable<WireForm> Forms => _forms.OfType<WireForm>();
 
+    /// <summary>
+    /// Writes a message's tag and fields. The writer's protocol level is raised to the message's <c>PeerLevel</c> for
+    /// this message only.
+    /// </summary>
     public static void Encode(Message message, WireWriter writer)
     {
         var level = writer.Level;

@@ -9,15 +9,15 @@ namespace Ocf.Hosting;
 /// routing, tracing and names are derived from the list of kinds alone.
 /// </summary>
 /// <param name="Family">
-/// The number that the component's messages and records begin with; 0 is the host's own, and those from
-/// <see cref="FirstPluginFamily"/> to <see cref="LastPluginFamily"/> are for plug-ins.
+/// The number that the type tags of the component's messages and records begin with. The host uses 0, and plug-ins use
+/// <see cref="FirstPluginFamily"/> to <see cref="LastPluginFamily"/>.
 /// </param>
 public sealed record ComponentKind(string Role, string Name, int Family) : ComponentName(Role, Name)
 {
     public const int FirstPluginFamily = 64;
     public const int LastPluginFamily = 127;
 
-    /// <summary>Makes the component anew for each incarnation of a node.</summary>
+    /// <summary>Creates a new instance of the component for each incarnation of a node.</summary>
     public required Func<ComponentContext, IComponent> Create { get; init; }
 
     /// <summary>
@@ -29,7 +29,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// <summary>The messages that the component receives. The family of a message determines its component.</summary>
     public IReadOnlyList<WireForm> Messages { get; init; } = [];
 
-    /// <summary>The records that it writes, and is given back when it starts again.</summary>
+    /// <summary>The record types that the component persists, and gets back when its node restarts.</summary>
     public IReadOnlyList<WireForm> Records { get; init; } = [];
 
     /// <summary>
@@ -49,8 +49,8 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public IReadOnlyList<Type> Tells { get; init; } = [];
 
     /// <summary>
-    /// What a local client may send to the component: events among <see cref="Hears"/>, and its own messages that need
-    /// no sender.
+    /// The types that a local client may send to the component: events listed in <see cref="Hears"/>, and messages of
+    /// the component that need no sending node.
     /// </summary>
     public IReadOnlyList<Type> Commands { get; init; } = [];
 
@@ -66,7 +66,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// </summary>
     public bool RunsOnRemoteNodes { get; init; }
 
-    /// <summary>Whether a cluster without remote nodes leaves it out.</summary>
+    /// <summary>Whether the component is omitted in a cluster without remote nodes.</summary>
     public bool IsOnlyForRemoteNodes { get; init; }
 
     /// <summary>
@@ -76,12 +76,12 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public Func<ClusterConfiguration, string?> Refuses { get; init; } = _ => null;
 
     /// <summary>
-    /// Whether the setting with that path is fixed for an incarnation. The component applies every other setting that
-    /// it uses when it receives <see cref="Reconfigured"/>.
+    /// Returns whether the setting with the given path stays fixed until the node restarts. The component applies every
+    /// other setting that it uses when it receives <see cref="Reconfigured"/>.
     /// </summary>
     public Func<ClusterConfiguration, string, bool> KeepsForLife { get; init; } = (_, _) => false;
 
-    /// <summary>The rule that a quorum component adds to the chain.</summary>
+    /// <summary>The rule that a quorum component adds to the chain of tie-breakers; null for none.</summary>
     internal ITieBreaker? TieBreaker { get; init; }
 }
 
@@ -109,7 +109,9 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
 
     public bool IsRemote => Configuration.RemoteNodes.Contains(Self);
 
-    /// <summary>False for a node that has been removed, or that this node has yet to add.</summary>
+    /// <summary>
+    /// Whether the node is in the current configuration. False if it has been removed, or this node has yet to add it.
+    /// </summary>
     public bool Knows(NodeId node) => Configuration.AllNodes.Contains(node);
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace Ocf.Hosting;
 /// <param name="Text">The file with its date and author, packed into ASCII: the form that is replicated.</param>
 internal abstract record ParsedFile(Payload Content, string Text, ClusterConfiguration Cluster)
 {
-    /// <summary><c>key-file</c>, and then <c>former-key-file</c> if there is one.</summary>
+    /// <summary>The value of <c>key-file</c>, followed by that of <c>former-key-file</c> if it is set.</summary>
     public IReadOnlyList<string> KeyFiles { get; init; } = [];
 
     /// <summary>The user and the machine that the file came from.</summary>
@@ -20,10 +20,14 @@ internal abstract record ParsedFile(Payload Content, string Text, ClusterConfigu
     public bool HasCommandedModes { get; init; }
 }
 
-/// <summary>A step of a configuration change that needs the machine (paper 4.7).</summary>
+/// <summary>
+/// A request to the environment for a step of a configuration change that a component cannot do itself, such as parsing
+/// or writing a file (paper 4.7).
+/// </summary>
 internal abstract record ConfigurationCall(long Id) : Request;
 
-/// <summary>Parses and packs the file of a client.</summary>
+/// <summary>Parses a cluster file that a client has sent, and packs it for replication.</summary>
+/// <param name="By">The user and the machine that the file came from.</param>
 internal sealed record ParseFile(long Id, Payload Content, string By) : ConfigurationCall(Id);
 
 /// <summary>Unpacks and parses a committed revision.</summary>
@@ -59,7 +63,7 @@ internal sealed record TryFile(long Id, string Text) : ConfigurationCall(Id);
 
 /// <summary>The reply to <see cref="TryFile"/>.</summary>
 /// <param name="Error">Why the machine could not run the file; empty if it could.</param>
-/// <param name="Doubt">What the machine would run without, such as one of its networks; otherwise empty.</param>
+/// <param name="Doubt">A warning about what the machine would lack, such as one of its networks; else empty.</param>
 /// <param name="Key">A digest of the key in <c>key-file</c>.</param>
 internal sealed record FileTried(long Id, string Error = "", string Doubt = "", ulong Key = 0) : Reply(Id);
 
@@ -87,6 +91,7 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
     public bool MayWriteLater { get; init; }
 }
 
+/// <summary>The reply to <see cref="InstallRevision"/>. <c>Error</c> is empty on success.</summary>
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
 /// <summary>
@@ -101,6 +106,7 @@ internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationC
     public bool DropsRevision { get; init; }
 }
 
+/// <summary>The reply to <see cref="KeepEvidence"/>. <c>Error</c> is empty on success.</summary>
 internal sealed record EvidenceKept(long Id, string Error = "") : Reply(Id);
 
 /// <summary>How the cluster file on the disk compares with the one that the node runs.</summary>

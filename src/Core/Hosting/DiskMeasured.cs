@@ -2,9 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>How much room the file system of a node's store has.</summary>
+/// <summary>How much free space is left on the file system that holds a node's store.</summary>
 internal enum DiskLevel
 {
+    /// <summary>There is enough free space.</summary>
     Roomy,
 
     /// <summary>Space is low, and every node shows a warning.</summary>
@@ -18,11 +19,11 @@ internal enum DiskLevel
 /// A measurement of the file system that holds the store. The environment reports it at the start of an incarnation and
 /// after a change, but not while the disk stays <see cref="DiskLevel.Roomy"/>.
 /// </summary>
-/// <param name="Files">Inodes; zero where they are not counted.</param>
+/// <param name="Files">The total number of inodes; zero if the file system does not count them.</param>
 /// <param name="HasReserve">At least half of the store's reserve is left.</param>
 internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long FreeFiles, bool HasReserve) : Event
 {
-    /// <summary>What the store allocates ahead of its journal, unless the file system is small.</summary>
+    /// <summary>The space that the store preallocates ahead of its journal, unless the file system is small.</summary>
     public const long ReserveBytes = 8 << 20;
 
     /// <summary>The interval between measurements.</summary>
@@ -62,6 +63,6 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
     private bool IsBelow(long bytes, long files) => FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
 }
 
-/// <summary>The level of this node's disk has changed, or its reserve is spent.</summary>
+/// <summary>Raised when the <see cref="DiskLevel"/> of this node has changed, or its reserve is used up.</summary>
 /// <param name="Warning">A clause whose subject is this node; empty if the disk has room again.</param>
 internal sealed record DiskJudged(DiskLevel Level, string Warning) : Event;

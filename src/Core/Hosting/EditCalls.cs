@@ -15,7 +15,7 @@ internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, st
 internal sealed record EditOutNode(long Id, Payload Content, string Node) : EditFile(Id, Content);
 
 /// <summary>Sets the key files that the file names.</summary>
-/// <param name="PreviousKey">Empty for none.</param>
+/// <param name="PreviousKey">The file of the previous key; empty for none.</param>
 internal sealed record EditKeys(long Id, Payload Content, string Key, string PreviousKey) : EditFile(Id, Content);
 
 /// <summary>
@@ -24,5 +24,6 @@ internal sealed record EditKeys(long Id, Payload Content, string Key, string Pre
 /// </summary>
 internal sealed record KeepModes(long Id, Payload Content, Payload Running) : EditFile(Id, Content);
 
+/// <summary>The reply to an <see cref="EditFile"/> request, with the edited file.</summary>
 /// <param name="Error">Empty if the edit succeeded.</param>
 internal sealed record FileEdited(long Id, Payload Content, string Error = "") : Reply(Id);

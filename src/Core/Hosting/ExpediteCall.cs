@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// Asks the host to stop holding an <see cref="AgentCall"/> for the disk, because a stop has a deadline. A call that
-/// may activate its resource is returned as <see cref="HeldTooLong"/>, and any other runs at once. There is no reply.
+/// Asks the host to stop delaying an <see cref="AgentCall"/> that waits for earlier writes to reach the disk. This is
+/// needed when a resource must stop by a deadline. A call that may activate its resource is not run, and is reported as
+/// <see cref="HeldTooLong"/>; any other call runs at once. The request has no reply.
 /// </summary>
 internal sealed record ExpediteCall(long Id) : Request;

@@ -2,9 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>An effect that may leave its node once a write is durable.</summary>
-/// <param name="After">The number of that write.</param>
-/// <param name="Since">When the disk last answered, before the effect was decided.</param>
+/// <summary>An effect that <see cref="NodeHost"/> holds back until a write is durable.</summary>
+/// <param name="Component">The index of the component that the effect belongs to.</param>
+/// <param name="After">The sequence number of the write that the effect waits for.</param>
+/// <param name="Since">The start of the disk's stall, from which the effect's age is counted.</param>
 internal readonly record struct HeldEffect(int Component, long After, Instant Since, Effect Effect);
 
 /// <summary>
@@ -26,7 +27,10 @@ internal sealed class HeldEffects(int most)
         return true;
     }
 
-    /// <summary>The write for which a component's last answer to that client waits; null if none waits.</summary>
+    /// <summary>
+    /// Returns the write that a component's last held answer to this client session waits for; null if no answer is
+    /// held.
+    /// </summary>
     public long? LastAnswerTo(ulong session, int component)
     {
         for (var i = _held.Count - 1; i >= 0; i--)

@@ -9,8 +9,8 @@ public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
 
 /// <summary>The part of the status that comes from the machine.</summary>
 /// <param name="Version">The version of the program that runs the node.</param>
-/// <param name="Missing">Agents of the configuration that the node cannot run, each with the reason.</param>
-/// <param name="Refused">Packets that the node has refused lately, each kind with the reason.</param>
+/// <param name="Missing">The configured agents that the node cannot run, each with the reason.</param>
+/// <param name="Refused">The kinds of packet that the node has recently refused, each with the reason.</param>
 public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing, IReadOnlyList<string> Refused)
 {
     internal static MachineFacts Simulated { get; } = new("simulated", Missing: [], Refused: []);
@@ -18,7 +18,7 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     /// <summary>Problems that should be fixed, but do not keep anything from running.</summary>
     public IReadOnlyList<string> Concerns { get; init; } = [];
 
-    /// <summary>Problems like the <c>Concerns</c>, but with codes. Each is worded as a clause.</summary>
+    /// <summary>Problems like those in <c>Concerns</c>, but with stable codes. Each is worded as a clause.</summary>
     internal IReadOnlyList<Finding> Findings { get; init; } = [];
 
     /// <summary>Findings of the level "ok": the status mentions them, and the health ignores them.</summary>
@@ -27,7 +27,7 @@ public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing,
     /// <summary>The host names of nodes that have no address now, each with the reason.</summary>
     internal IReadOnlyList<string> Unresolved { get; init; } = [];
 
-    /// <summary>The IP addresses in use for the node with a number, by network.</summary>
+    /// <summary>Returns the IP addresses in use for the node with the given number, by network.</summary>
     internal Func<int, IReadOnlyList<string>> AddressesOf { get; init; } = static _ => [];
 
     /// <summary>When the configuration was changed, in seconds since 1970, and by whom.</summary>
@@ -44,7 +44,9 @@ public abstract record HostedRequest : ClientRequest
     }
 }
 
-/// <summary>A question that a peer asks for its client. The host adds its <see cref="HostFacts"/> on arrival.</summary>
+/// <summary>
+/// A message with which a peer forwards its client's question. The host adds its <see cref="HostFacts"/> on arrival.
+/// </summary>
 internal abstract record HostedMessage : Message
 {
     internal HostFacts Host

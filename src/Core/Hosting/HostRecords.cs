@@ -8,8 +8,8 @@ namespace Ocf.Hosting;
 /// twice.
 /// </summary>
 /// <param name="Self">The node that the store belongs to.</param>
-/// <param name="Members">The names of all nodes by their numbers, as this incarnation knows them; "" for a gap.</param>
-/// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
+/// <param name="Members">The names of all configured nodes, by node number; empty for an unused number.</param>
+/// <param name="HadOtherNodes">The set of configured nodes has changed since this store was created.</param>
 /// <param name="FirstLife">
 /// The incarnation in which this store was created, or in which it reached protocol level 2.
 /// </param>
@@ -41,14 +41,14 @@ internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;
 
 /// <summary>
-/// The cluster's newest report about this node's stage, such as learner or removed. A removed node stands down at each
-/// start.
+/// The newest report that this node has received about its own membership stage, such as learner or removed. A removed
+/// node stands down at each start.
 /// </summary>
 /// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
 /// <param name="Revision">
 /// The revision in the report; zero if the node has left for a removal that was not committed yet.
 /// </param>
-/// <param name="Position">The position in the report.</param>
+/// <param name="Position">The position in the report, which orders the reports of one revision.</param>
 [Wire(40, 35), Since(FeatureLevel.Stages)]
 internal sealed partial record StageRecord(NodeStage Stage, ulong Generation, ulong Revision, ulong Position)
     : Record, ILevelRecord

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>Who has sent a request to an arbiter, as the transport has authenticated it.</summary>
+/// <summary>The sender of a request to an arbiter, as the transport has authenticated it.</summary>
 internal readonly record struct ArbiterCaller(string Cluster, NodeId Node);
 
 /// <summary>
@@ -11,6 +11,7 @@ internal readonly record struct ArbiterCaller(string Cluster, NodeId Node);
 /// </summary>
 internal interface IArbiterService
 {
+    /// <summary>Restores the service's state when the arbiter starts.</summary>
     /// <param name="records">The whole store, with the records of other services.</param>
     void Start(Instant now, IReadOnlyList<Record> records);
 

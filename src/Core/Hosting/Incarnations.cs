@@ -8,7 +8,9 @@ namespace Ocf.Hosting;
 /// </summary>
 internal static class Incarnations
 {
-    /// <summary>The highest number that a peer may report. A quorum disk shifts it by 24 bits.</summary>
+    /// <summary>
+    /// The highest number that a peer may report. The limit exists because a quorum disk shifts the number by 24 bits.
+    /// </summary>
     public const long Max = 1L << 39;
 
     /// <summary>
@@ -17,6 +19,7 @@ internal static class Incarnations
     /// </summary>
     public static readonly TimeSpan Unit = TimeSpan.FromMilliseconds(10);
 
+    // 2020-01-01T00:00:00Z, in milliseconds since 1970.
     private const long Year2020 = 1_577_836_800_000;
     private const ulong MaxStep = 1024;
 
@@ -39,11 +42,17 @@ internal static class Incarnations
     /// no peer could distinguish its incarnations from the lost ones.
     /// </summary>
     /// <param name="last">The highest number that the store or a peer remembers.</param>
-    public static ulong After(ulong last, ulong byClock, ulong entropy) =>
-        byClock > 1 && byClock >= last ? Math.Max(byClock, last + 1) : last + 1 + entropy % MaxStep;
+    /// <param name="byClock">The result of <see cref="ByClock"/>, where 1 means that the clock gives no guess.</param>
+    public static ulong After(ulong last, ulong byClock, ulong entropy)
+    {
+        var isClockUsable = byClock > 1 && byClock >= last;
+        return isClockUsable ? Math.Max(byClock, last + 1) : last + 1 + entropy % MaxStep;
+    }
 }
 
 /// <summary>
-/// A peer remembers a later incarnation of this node. The environment starts the next one with a higher number.
+/// Ends this incarnation because a peer remembers a later one of this node. The environment starts the next
+/// incarnation with a higher number.
 /// </summary>
+/// <param name="Last">The incarnation number that the peer remembers.</param>
 internal sealed record IncarnationRefused(string Why, ulong Last) : LifeOver(Why);

@@ -30,7 +30,7 @@ internal sealed partial record KeyStep(
 /// The key to which a new cluster key is encrypted for this node. The matching private key exists only in the node's
 /// memory, until the rotation ends.
 /// </param>
-/// <param name="IsTransient">The error may end by itself.</param>
+/// <param name="IsTransient">The error is temporary, and may clear by itself.</param>
 [Wire, Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyResult(
     [Max(2000)] string Error, [Max(KeyResult.MaxArbiters, 300)] IReadOnlyList<string> Arbiters,
@@ -39,18 +39,22 @@ internal sealed partial record KeyResult(
     public const int MaxArbiters = 64;
 }
 
+/// <summary>Asks the environment to carry out one step of a key rotation on this machine.</summary>
 internal sealed record KeyCall(long Id, KeyStep Step) : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="KeyCall"/>.</summary>
 internal sealed record KeyReply(long Id, KeyResult Result) : Reply(Id);
 
 /// <summary>Reads a key that the cluster has ceased to use, to keep it as a <see cref="RemovedNodeKey"/>.</summary>
 internal sealed record ReadRetiredKey(long Id, string File) : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="ReadRetiredKey"/>.</summary>
 /// <param name="Key">Empty if the machine lacks the file, or still uses that key.</param>
 internal sealed record RetiredKeyRead(long Id, Payload Key) : Reply(Id);
 
-/// <summary>Generates a key, and encrypts it to each of these <see cref="KeyResult.PublicKey"/>s.</summary>
-/// <param name="Present">The key file of <c>Revision</c>. The new key file goes beside it.</param>
+/// <summary>Asks the environment to generate a new cluster key, and to encrypt it for each receiver.</summary>
+/// <param name="Present">The key file of <c>Revision</c>. The new key file is placed beside it.</param>
+/// <param name="Receivers">The <see cref="KeyResult.PublicKey"/> of each node that is to get the key.</param>
 internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
     : ConfigurationCall(Id);
 

@@ -2,6 +2,6 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>Ends the current incarnation: the node must restart at once.</summary>
+/// <summary>The base of the events that end the current incarnation ("life"): the node must restart at once.</summary>
 /// <param name="Why">The reason, as a clause about the node.</param>
 public abstract record LifeOver(string Why) : Event;

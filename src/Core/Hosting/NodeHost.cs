@@ -13,8 +13,8 @@ namespace Ocf.Hosting;
 /// <remarks>
 /// Dependencies are tracked exactly. Writes are numbered, and each event carries its cause: the number of the last
 /// write that it may reveal. A component inherits that dependency by receiving the event, and what it sends waits for
-/// that write and for its own. A component that "hears late" (liveness) receives an event only once its cause is
-/// durable, so a heartbeat never waits for a disk.
+/// that write and for its own. A component marked <see cref="ComponentKind.HearsLate"/>, such as liveness, receives an
+/// event only once its cause is durable, so a heartbeat never waits for a disk.
 /// <para>
 /// This folder runs the components of a node, in production and in the simulator alike. <c>Stack</c> makes each from
 /// its <c>ComponentKind</c>, and <c>NodeHost</c> steps them and delivers their events by <c>Routes</c>.
@@ -46,19 +46,26 @@ public sealed class NodeHost
     // By component: the last write that it depends on. What it sends waits for that write.
     private readonly long[] _dependsOn;
 
-    // By component, the last write that it depends on, not counting its own writes that may be overtaken.
+    // By component: the same, but without its own writes that may be overtaken. A message or answer that may overtake
+    // waits only for this write.
     private readonly long[] _firmlyDependsOn;
 
-    // By component that hears late: the last write that any of its events has had to wait for.
+    // By component with HearsLate: the last write that any of its events has had to wait for.
     private readonly long[] _hearsLateUpTo;
 
     // By component: the last write that any of its answers to clients has had to wait for.
     private readonly long[] _answersWaitFor;
     private readonly bool[] _hasStarted;
     private BootRecord? _boot;
+
+    // The sequence number of the last write that was started.
     private long _written;
     private int _level;
+
+    // The sequence number of the last write that is known to be durable.
     private long _durable;
+
+    // When the disk last confirmed a write, or was given one after being idle.
     private Instant _diskSilentSince;
 
     // The component that has written a GenerationRecord, after which no other is stepped; -1 while all are active.
@@ -98,18 +105,18 @@ public sealed class NodeHost
     /// </summary>
     internal ulong RefusedUpTo { get; init; }
 
-    /// <summary>Zero before the start, and if the store is refused.</summary>
+    /// <summary>The number of this incarnation; zero before the start, and if the store is refused.</summary>
     internal ulong Incarnation => _boot?.Incarnation ?? 0;
 
-    /// <summary>The components of this node and what they are, for pages that show their state.</summary>
+    /// <summary>The components of this node and their kinds, for pages that show their state.</summary>
     public Stack Stack => _stack;
 
-    /// <summary>Reads what the status shows of the machine. It must not wait.</summary>
+    /// <summary>Reads the machine's part of the status. The function must not block.</summary>
     public Func<MachineFacts> Machine { get; init; } = () => MachineFacts.Simulated;
 
     public HostFacts Facts => new(_stack, _ports.Clock.Date, Machine());
 
-    /// <summary>The steps taken so far; a crash can be placed after any of them.</summary>
+    /// <summary>The number of component steps so far. A simulation can place a crash after any of them.</summary>
     public long Steps { get; private set; }
 
     /// <summary>Whether this incarnation has ended, either crashed by its environment or halted by itself.</summary>
@@ -146,7 +153,8 @@ public sealed class NodeHost
         if (RefusedUpTo > 0) _boot = _boot with { FirstLife = incarnation };
         Write(_boot);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
-        var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == (generation?.Number ?? 0));
+        var generationNumber = generation?.Number ?? 0;
+        var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == generationNumber);
         var started = StoreOwner.StartOf(_boot) with
         {
             Boot = machine, Date = date, Speaks = Speaks, Level = level, BootNotes = _ports.BootNotes?.Recovered ?? [],
@@ -154,7 +162,7 @@ public sealed class NodeHost
             Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
             IsRemoved = records.OfType<StageRecord>()
-                .Any(it => it.Stage == NodeStage.Removed && it.Generation == (generation?.Number ?? 0)),
+                .Any(it => it.Stage == NodeStage.Removed && it.Generation == generationNumber),
         };
         foreach (var (component, own) in _routes.ByOwner(records).Index())
             Dispatch(component, own is null ? started : started with { Records = own }, _written);
@@ -166,6 +174,10 @@ public sealed class NodeHost
         OnCommand(new Reconfigured(configuration with { Properties = stopping }, date));
     }
 
+    /// <summary>
+    /// Delivers a message from the network to its component. A message from a node that is not in the configuration is
+    /// wrapped, and goes to the components that deal with such nodes.
+    /// </summary>
     public void OnMessage(NodeId from, Message message)
     {
         if (!_stack.Context.Knows(from))
@@ -180,8 +192,10 @@ public sealed class NodeHost
         }
     }
 
+    /// <summary>Delivers an expired timer to the component that set it.</summary>
     public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));
 
+    /// <summary>Delivers the environment's reply to the component that made the request.</summary>
     public void OnReply(int component, Reply reply)
     {
         if (reply is ArbiterReply { Answer.IsPlausible: false })
@@ -222,7 +236,9 @@ public sealed class NodeHost
         Drain();
     }
 
-    /// <summary>Every write up to <paramref name="sequence"/> is durable: releases what waited for it.</summary>
+    /// <summary>
+    /// Records that every write up to <paramref name="sequence"/> is durable, and releases the effects that waited.
+    /// </summary>
     public void OnDurable(long sequence)
     {
         if (IsHalted) return;
@@ -267,8 +283,8 @@ public sealed class NodeHost
     private int ReaderOf(int tag) => _routes.OwnerOf(tag) is >= 0 and var owner && _hasStarted[owner] ? owner : -1;
 
     /// <summary>
-    /// Queues a local event for a component. For a component that hears late, the event is held until its cause is
-    /// durable, and also waits behind earlier held events so that the order is preserved.
+    /// Queues a local event for a component. For a component with <see cref="ComponentKind.HearsLate"/>, the event is
+    /// held until its cause is durable, and also waits behind earlier held events so that the order is preserved.
     /// </summary>
     private void Dispatch(int component, Event @event, long cause)
     {
@@ -298,6 +314,8 @@ public sealed class NodeHost
         }
     }
 
+    /// <summary>Passes one event to a component, and carries out the resulting effects.</summary>
+    /// <param name="cause">The last write that the event may reveal; zero for none.</param>
     private void Step(int component, NodeId from, Event @event, long cause)
     {
         if (!IsActive(component)) return;
@@ -358,8 +376,8 @@ public sealed class NodeHost
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true, Call.Session: var session }
                 && _held.LastAnswerTo(session, component) is { } earlier:
-                // Keep the order: a client that got a stale read after the answer to its change would take the read for
-                // newer.
+                // Stay behind the earlier held answer to this client. Otherwise the client could get a stale read after
+                // the answer to its own change, and would assume that the read is newer.
                 Hold(component, Math.Max(earlier, _firmlyDependsOn[component]), effect);
                 break;
             case EffectKind.Send when effect.Event is Message { Overtakes: true }:
@@ -424,6 +442,7 @@ public sealed class NodeHost
             Emit(held.Component, effect);
     }
 
+    /// <summary>Stops holding an agent call; see <see cref="ExpediteCall"/>.</summary>
     private void Expedite(int component, long id)
     {
         if (_held.TakeCall(component, id) is not { } call) return;
@@ -465,5 +484,6 @@ public sealed class NodeHost
         foreach (var hearer in _routes.HearersOf(component, raised)) Dispatch(hearer, raised, cause);
     }
 
+    /// <summary>An event in the inbox. <c>Cause</c> is the last write that it may reveal.</summary>
     private readonly record struct Pending(int Component, NodeId From, Event Event, long Cause);
 }

@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Hosting;
 
-/// <summary>What a power switch can be asked to do (FenceAgentAPI).</summary>
+/// <summary>The actions that a fencing device can be asked to perform (FenceAgentAPI).</summary>
 public enum PowerAction
 {
     Off,
@@ -29,7 +29,7 @@ public enum PowerAction
     ReadSentence,
 }
 
-/// <summary>What a power switch answered. Only <see cref="Off"/> proves that a node is off.</summary>
+/// <summary>A fencing device's result. Only <see cref="Off"/> proves that a node is off.</summary>
 public enum PowerOutcome
 {
     /// <summary>The action was carried out, or the target is off.</summary>
@@ -45,8 +45,11 @@ public enum PowerOutcome
     Unknown,
 }
 
-/// <summary>Asks a fencing device about one node.</summary>
-/// <param name="Device">As it was configured when the call was decided. A disk may hold a call beyond a change.</param>
+/// <summary>Asks a fencing device to perform an action on one node.</summary>
+/// <param name="Device">
+/// The device as it was configured when the call was created. The configuration may change while the call waits for
+/// the disk.
+/// </param>
 public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, PowerAction Action, TimeSpan Timeout)
     : Request
 {
@@ -96,7 +99,8 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     internal bool IsBusy { get; init; }
 
     /// <summary>
-    /// For <see cref="PowerAction.Off"/>: it must not be followed by <see cref="PowerAction.On"/> to reboot the node.
+    /// For <see cref="PowerAction.Off"/>: the power-off must not be followed by <see cref="PowerAction.On"/> to reboot
+    /// the node.
     /// </summary>
     public bool ForbidsOn { get; init; }
 }
@@ -129,16 +133,16 @@ public enum AgentAction
 /// <summary>How the execution of an agent ended.</summary>
 public enum AgentOutcome
 {
-    /// <summary>It exited; <see cref="AgentReply.ExitCode"/> says with what.</summary>
+    /// <summary>The agent exited, with <see cref="AgentReply.ExitCode"/>.</summary>
     Exited,
 
-    /// <summary>It did not end in time and was killed: what it left behind is unknown.</summary>
+    /// <summary>The agent did not end in time and was killed, so the state of the resource is unknown.</summary>
     TimedOut,
 
-    /// <summary>A signal ended it.</summary>
+    /// <summary>The agent was terminated by a signal.</summary>
     Broken,
 
-    /// <summary>This node could not run it at all: nothing was done, and nothing is known of the resource.</summary>
+    /// <summary>The agent could not be started. Nothing was done, and nothing is known of the resource.</summary>
     CouldNotRun,
 }
 
@@ -183,9 +187,9 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
 /// <summary>The result of an <see cref="AgentCall"/>.</summary>
 /// <param name="Id">The call that this answers.</param>
 /// <param name="ExitCode">The agent's exit code, when it exited.</param>
-/// <param name="Reason">What the agent said about a failure (<c>ocf-exit-reason</c>), for people.</param>
+/// <param name="Reason">The agent's human-readable explanation of a failure (<c>ocf-exit-reason</c>).</param>
 public sealed record AgentReply(long Id, AgentOutcome Outcome, int ExitCode, string Reason) : Reply(Id)
 {
-    /// <summary>The end of what the agent printed.</summary>
+    /// <summary>The last part of the agent's output.</summary>
     public string Output { get; init; } = "";
 }

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>A node and its addresses, apart from any cluster file.</summary>
+/// <summary>The identity and network addresses of a node, usable even if the cluster file does not list it.</summary>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record NodeContact(
     NodeId Id,
@@ -15,7 +15,8 @@ internal sealed partial record NodeContact(
 }
 
 /// <summary>
-/// Asks the network to also carry the packets of these learners and removed nodes from now on. There is no reply.
+/// Asks the network to also carry, from now on, the packets of these outsiders: learners and removed nodes, which are
+/// not in the configuration. There is no reply.
 /// </summary>
 internal sealed record ReachOutsiders(long Id, IReadOnlyList<NodeContact> Nodes) : ConfigurationCall(Id)
 {
@@ -25,13 +26,13 @@ internal sealed record ReachOutsiders(long Id, IReadOnlyList<NodeContact> Nodes)
     /// </summary>
     public bool AcceptsStrangers { get; init; }
 
-    /// <summary>The replaced keys of the removed nodes that may not know of their removal.</summary>
+    /// <summary>The old cluster keys of removed nodes that may not have learnt of their removal.</summary>
     public IReadOnlyList<RemovedNodeKey> Keys { get; init; } = [];
 }
 
 /// <summary>
-/// The cluster key that a removed node has had last. The cluster keeps it after a rotation, because the members could
-/// otherwise neither report the removal to that node nor notice that it serves.
+/// The last cluster key that a removed node had. The cluster keeps it after a rotation, because the members could
+/// otherwise neither report the removal to that node nor notice that the node is still active.
 /// </summary>
 internal sealed record RemovedNodeKey(NodeId Node, Payload Key);
 

@@ -7,16 +7,18 @@ namespace Ocf.Hosting;
 /// API 1.1, <c>notify</c>).
 /// </summary>
 /// <param name="IsBefore">True for the notification before the action, and false for the one after it.</param>
-/// <param name="Action">What is done with the instances on the nodes <paramref name="Subjects"/>.</param>
-/// <param name="Transition">Absent for a change that was not planned, such as the loss of a node.</param>
+/// <param name="Action">The action that is performed on the instances on the nodes <paramref name="Subjects"/>.</param>
+/// <param name="Active">The nodes on which an instance runs.</param>
+/// <param name="Promoted">The nodes on which an instance is promoted.</param>
+/// <param name="Transition">The whole planned change; null for an unplanned one, such as the loss of a node.</param>
 [Wire, Since(2), ReleasedAt(2)]
 public readonly partial record struct PeerNews(
     bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted,
     [Since(3)] CloneTransition? Transition);
 
 /// <summary>
-/// The instances of a clone before a transition, and all actions of that transition. From these an agent tells a
-/// switchover from a failover, and a restart from a stop.
+/// The nodes on which a clone is active and promoted before a transition, and the nodes on which each action of that
+/// transition runs. From these an agent can distinguish a switchover from a failover, and a restart from a stop.
 /// </summary>
 [Wire]
 public sealed partial record CloneTransition(

@@ -2,11 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>Sends one ICMP echo request to a machine that is no node (paper 4.2.1).</summary>
+/// <summary>Sends one ICMP echo request to a machine outside the cluster, such as a router (paper 4.2.1).</summary>
 /// <param name="Address">An IPv4 or IPv6 address.</param>
 public sealed record PingCall(long Id, string Address, TimeSpan Timeout) : Request;
 
 /// <summary>The result of a <see cref="PingCall"/>.</summary>
 /// <param name="Id">The call that this answers.</param>
-/// <param name="Fault">Why this node could not send the request, for people; else empty.</param>
+/// <param name="Fault">A human-readable reason why this node could not send the request; empty if it was sent.</param>
 public sealed record PingReply(long Id, bool IsAnswered, string Fault = "") : Reply(Id);

@@ -77,19 +77,19 @@ public interface INetwork
     void Send(NodeSet to, Message message);
 }
 
-/// <summary>Durable records.</summary>
+/// <summary>The node's durable store of records.</summary>
 public interface IDisk
 {
     /// <summary>The protocol level by which records are encoded from now on.</summary>
     int Level { set; }
 
     /// <summary>
-    /// Starts to write; <see cref="NodeHost.OnDurable"/> is called with the same number once this and every earlier
-    /// write would survive a power cut. Until then a crash may keep it or lose it.
+    /// Starts to write a record. <see cref="NodeHost.OnDurable"/> is called with the same sequence number once this and
+    /// every earlier write would survive a power cut. Until then a crash may keep the record or lose it.
     /// </summary>
     void Write(long sequence, Record record);
 
-    /// <summary>Starts to delete records: a write like any other, in order with those around it.</summary>
+    /// <summary>Starts to delete records. A deletion is numbered and ordered like any other write.</summary>
     void Delete(long sequence, RecordRange range);
 }
 
@@ -99,49 +99,54 @@ public interface IDisk
 /// </summary>
 internal interface IBootNotes
 {
-    /// <summary>What earlier incarnations have noted, in order.</summary>
+    /// <summary>The records that earlier incarnations have written since the machine booted, in order.</summary>
     IReadOnlyList<Record> Recovered { get; }
 
     void Write(BootNote note);
 }
 
-/// <summary>Adds to the <see cref="IBootNotes"/>. It waits for no disk, and has no reply.</summary>
+/// <summary>A request to add records to the <see cref="IBootNotes"/>. It waits for no disk, and has no reply.</summary>
 /// <param name="IsWhole">The note replaces all earlier ones. True for the first note of each incarnation.</param>
 internal sealed record BootNote(IReadOnlyList<Record> Records, bool IsWhole) : Request;
 
-/// <summary>Fencing devices; answered through <see cref="NodeHost.OnReply"/>.</summary>
+/// <summary>The port to fencing devices. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
 public interface IPowerSwitch
 {
     void Ask(int component, PowerCall call);
 }
 
-/// <summary>OCF resource agents; answered through <see cref="NodeHost.OnReply"/>.</summary>
+/// <summary>The port to OCF resource agents. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
 public interface IAgentRunner
 {
     void Ask(int component, AgentCall call);
 }
 
-/// <summary>Pings routers; answered through <see cref="NodeHost.OnReply"/>.</summary>
+/// <summary>The port that pings routers. Replies arrive through <see cref="NodeHost.OnReply"/>.</summary>
 public interface IPinger
 {
     void Ask(int component, PingCall call);
 }
 
-/// <summary>The cluster file and what it names; answered through <see cref="NodeHost.OnReply"/>.</summary>
+/// <summary>
+/// The port to the cluster file and what it names, such as keys. Replies arrive through <see cref="NodeHost.OnReply"/>.
+/// </summary>
 internal interface IClusterFile
 {
     void Ask(int component, ConfigurationCall call);
 }
 
-/// <summary>Arbiters, heuristics and quorum disks; answered through <see cref="NodeHost.OnReply"/>.</summary>
+/// <summary>
+/// The port to arbiters, heuristics and quorum disks. Replies arrive through <see cref="NodeHost.OnReply"/>.
+/// </summary>
 internal interface IWitnesses
 {
     void Ask(int component, WitnessCall call);
 }
 
-/// <summary>Clients on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>
+/// <summary>The port to clients on this node. Their requests arrive through <see cref="NodeHost.OnCommand"/>.</summary>
 public interface IClients
 {
+    /// <summary>Sends an answer to its client.</summary>
     /// <param name="standing">The node's view and quorum state at the time of the answer.</param>
     void Tell(Answered answered, Standing standing);
 
@@ -149,7 +154,7 @@ public interface IClients
     void Lose(ClientCall call);
 }
 
-/// <summary>Watches a node from outside without taking part: traces, checkers, the status page.</summary>
+/// <summary>Observes a node without affecting it, for traces, checkers and the status page.</summary>
 public interface IHostObserver
 {
     void OnStep(NodeId node, int component, in Input input);

@@ -9,7 +9,7 @@ namespace Ocf.Hosting;
 /// counts against a quota, which public names call a "room".
 /// </summary>
 /// <param name="session">Identifies the connection within one incarnation of the node.</param>
-/// <param name="access">What the user of the client may do; nothing if it is null.</param>
+/// <param name="access">The access level of the client's user; null if the user may do nothing.</param>
 /// <param name="isRemote">The client runs on a remote node.</param>
 public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes, bool isRemote = false)
 {
@@ -45,7 +45,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>The timeout after which a client that reads nothing is disconnected.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>A client of a later release learns here what it may ask instead.</summary>
+    /// <summary>The refusal of an unreadable request. It tells a newer client which protocol level to use.</summary>
     private static readonly string Unreadable =
         $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
 
@@ -55,7 +55,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     // The frames that the client has yet to read, each with the quota that it counts against.
     private readonly Queue<(ClientTold Told, Room Room)> _waiting = new();
 
-    // The lost calls that are reported once _waiting is empty.
+    // The lost calls that are reported once the queue of frames is empty.
     private readonly Queue<ulong> _lost = new();
 
     // The quotas: one for each group membership, one for all other calls, and one for notices of lost memberships.
@@ -76,13 +76,17 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <inheritdoc cref="ClientRequest.Caller"/>
     public string Caller { get; init; } = "";
 
-    /// <summary>Names the person behind the caller, from its first command on.</summary>
+    /// <summary>
+    /// A suffix for <see cref="Caller"/> that names the logged-in person. It is set at the client's first command.
+    /// </summary>
     internal string Login { get; set; } = "";
 
     /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.TrustsMonitor"/>.</summary>
     internal bool IsMonitor { get; set; }
 
-    /// <summary>The client may keep something in the cluster, such as a lock, that ends with its connection.</summary>
+    /// <summary>
+    /// Whether the client may hold something in the cluster, such as a lock, that would end with its connection.
+    /// </summary>
     public bool IsHolding => _hasUsed && _open.Count > 0;
 
     /// <summary>How many answers wait for the client.</summary>
@@ -91,7 +95,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>How many calls were lost.</summary>
     public int Losses { get; private set; }
 
-    /// <summary>The client has something to read.</summary>
+    /// <summary>Whether an answer or the notice of a lost call waits to be sent to the client.</summary>
     public bool HasNews => _waiting.Count + _lost.Count > 0;
 
     /// <summary>
@@ -100,7 +104,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public bool IsHopeless => _lost.Count >= MaxLost;
 
     /// <summary>Handles a frame from the client: validates and opens a call, or cancels one.</summary>
-    /// <param name="ask">Null: bytes that this release cannot read.</param>
+    /// <param name="ask">The frame; null if this release could not decode its bytes.</param>
     /// <returns>The event to deliver to the components; null for none.</returns>
     public Event? Take(ClientAsk? ask)
     {
@@ -131,6 +135,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return request with { Call = new(session, call), IsRestricted = isRestricted, Caller = Caller + Login };
     }
 
+    /// <summary>Builds the frame for a component's answer, and closes the call if the answer is its last.</summary>
     /// <returns>The frame to send to the client; null if the call is no longer open.</returns>
     public ClientTold? Answer(Answered answered, Standing standing)
     {
@@ -187,6 +192,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private bool IsFull(Room room)
     {
         if (room == _common) return room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen);
+
+        // The other quotas belong to group memberships, each of which is limited both by itself and with the rest.
         var readOnlyMultiple = room.Waiting < ReaderReserve ? 2 : 1;
         var multiple = access >= ClientAccess.Use ? OwnRooms : readOnlyMultiple;
         var waitingForMemberships = _waiting.Count - _common.Waiting - _notices.Waiting;
@@ -224,6 +231,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return _open.Remove(call);
     }
 
+    /// <summary>Counts the queued frames that are charged to one quota.</summary>
     private sealed class Room
     {
         public int Waiting { get; set; }

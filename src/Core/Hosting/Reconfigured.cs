@@ -11,5 +11,5 @@ namespace Ocf.Hosting;
 /// The new configuration. It changes no setting that is fixed for an incarnation
 /// (<see cref="ComponentKind.KeepsForLife"/>), and includes every member of the view.
 /// </param>
-/// <param name="Date">In seconds since 1970, as the clock of the machine has it now.</param>
+/// <param name="Date">The machine's current wall-clock time, in seconds since 1970.</param>
 public sealed record Reconfigured(ClusterConfiguration Next, long Date) : Event;

@@ -2,8 +2,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>A reliable message on its way down to the link component.</summary>
+/// <summary>
+/// Carries a reliable message from the host to the link component, which sends it to the other nodes until it arrives.
+/// </summary>
 public sealed record Outgoing(NodeSet To, Message Message) : Event;
 
-/// <summary>A reliable message on its way up from the link component to the component it is for.</summary>
+/// <summary>
+/// Raised by the link component for a reliable message that it has received. The host delivers the message to the
+/// component that owns its type.
+/// </summary>
 public sealed record Arrived(NodeId From, Message Message) : Event;

@@ -8,7 +8,7 @@ namespace Ocf.Hosting;
 /// </summary>
 public sealed class Routes
 {
-    // Components are identified by their index in Kinds. This has the owner of each message family, or -1.
+    // Components are identified by their index in Kinds. By message family: the owning component, or -1.
     private readonly int[] _byFamily;
 
     // By component: the event types that it raises, with their subscribers.
@@ -17,7 +17,7 @@ public sealed class Routes
     // The subscribers of the events that local clients cause, other than requests.
     private readonly Route[] _commands;
 
-    /// <param name="kinds">Lowest layer first, one of each role.</param>
+    /// <param name="kinds">The kinds of the components, lowest layer first, with one for each role.</param>
     /// <exception cref="CompositionFault">The kinds do not fit together.</exception>
     public Routes(IReadOnlyList<ComponentKind> kinds)
     {
@@ -41,7 +41,7 @@ public sealed class Routes
         Link = HearersOf(typeof(Outgoing)) is [var link] ? link : -1;
     }
 
-    /// <summary>Lowest layer first.</summary>
+    /// <summary>The kinds of the components, lowest layer first.</summary>
     public ComponentKind[] Kinds { get; }
 
     /// <summary>The component that carries all but <see cref="Channel.Datagram"/> messages, or -1.</summary>
@@ -61,7 +61,7 @@ public sealed class Routes
         throw new InvariantViolation($"{Kinds[component]} raises {type.Name}, which it does not declare");
     }
 
-    /// <summary>The components that hear events of that type, whatever raised them.</summary>
+    /// <summary>Returns the subscribers of an event type, whichever component raises it.</summary>
     public ReadOnlySpan<int> HearersOf(Type type)
     {
         foreach (var route in _commands)
@@ -98,6 +98,7 @@ public sealed class Routes
     private int[] FindHearers(Type type) =>
         [.. Enumerable.Range(0, Kinds.Length).Where(i => Kinds[i].Hears.Any(heard => heard.IsAssignableFrom(type)))];
 
+    /// <summary>Builds and validates the routes of the events that a kind declares.</summary>
     private Route[] RoutesOf(ComponentKind kind)
     {
         var routes = new List<Route>();
@@ -128,5 +129,6 @@ public sealed class Routes
     private bool IsHiddenFromPlugIn(Type raised) => !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly
         && Kinds.Any(kind => kind.Create.Target?.GetType().Assembly != raised.Assembly);
 
+    /// <summary>An event type, and the indexes of the components that subscribe to it.</summary>
     private readonly record struct Route(Type Type, int[] Hearers);
 }

@@ -10,7 +10,7 @@ public sealed class Stack
     private readonly IStanding? _standing;
 
     /// <param name="replace">
-    /// Exchanges a component for another that takes and raises the same events, as a test does that plants a bug.
+    /// Replaces a component with another that receives and raises the same events. Tests use it to plant a bug.
     /// </param>
     public Stack(Routes routes, ComponentContext context, Func<ComponentKind, IComponent, IComponent>? replace = null)
     {
@@ -30,10 +30,10 @@ public sealed class Stack
 
     public Routes Routes { get; }
 
-    /// <summary>What the components were made from.</summary>
+    /// <summary>The node identity and configuration from which the components were created.</summary>
     public ComponentContext Context { get; }
 
-    /// <summary>What each component is, lowest layer first.</summary>
+    /// <summary>The kind of each component, lowest layer first.</summary>
     public ComponentKind[] Kinds => Routes.Kinds;
 
     public IComponent[] Components { get; }
@@ -55,7 +55,8 @@ public sealed class Stack
     }
 
     /// <summary>
-    /// The component of that type, as it was made, for status pages and checkers that read its state.
+    /// Returns the component of that type, for status pages and checkers that read its state. It is the original, even
+    /// if a test has replaced it.
     /// </summary>
     public T Of<T>()
         where T : class, IComponent
@@ -76,6 +77,6 @@ public sealed class Stack
 }
 
 /// <summary>
-/// Kinds that do not fit together: a bug of the component that declares them, found before a node starts.
+/// Thrown before a node starts if its component kinds do not fit together. It indicates a bug in their declarations.
 /// </summary>
 public sealed class CompositionFault(string message) : Exception(message);

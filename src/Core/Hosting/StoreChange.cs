@@ -9,16 +9,16 @@ public readonly record struct RecordKey(int Tag, ulong Key) : IComparable<Record
 }
 
 /// <summary>
-/// One change of a store, as it is written: either a record is stored, or the records from the key up to
-/// <paramref name="Last"/> are deleted.
+/// One change of a store, as it is written to disk: either a record is stored, or the records from the key up to and
+/// including <paramref name="Last"/> are deleted.
 /// </summary>
-/// <param name="Bytes">The record; null where records are deleted.</param>
+/// <param name="Bytes">The encoded record; null for a deletion.</param>
 public readonly record struct StoreChange(RecordKey Key, ulong Last, byte[]? Bytes)
 {
     /// <summary>The size of the header that precedes the record in a file: its kind, its key and its length.</summary>
     public const int HeaderLength = sizeof(int) + sizeof(ulong) + sizeof(int);
 
-    /// <summary>The number of bytes that the change takes in a file.</summary>
+    /// <summary>The size of the change in a file. A deletion stores its last key in place of a record.</summary>
     public int Length => HeaderLength + (Bytes?.Length ?? sizeof(ulong));
 
     public static StoreChange Write(int tag, ulong key, byte[] bytes) => new(new RecordKey(tag, key), key, bytes);

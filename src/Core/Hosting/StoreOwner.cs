@@ -4,11 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// Checks whether a node may use a store, and builds its boot record. The store remembers promises and fenced nodes by
-/// node number, so a number must not pass to another node while the store still knows the previous owner.
+/// Checks for <see cref="NodeHost"/> whether a node may use a store, and builds its boot record. The store remembers
+/// protocol promises and fenced nodes by node number, so a number must not pass to another node while the store still
+/// knows the previous owner.
 /// </summary>
 internal static class StoreOwner
 {
+    /// <summary>Builds the boot record of an incarnation, from the previous record if the store has one.</summary>
     public static BootRecord Note(
         BootRecord? last, ulong incarnation, int level, NodeId self, ClusterConfiguration configuration)
     {
@@ -38,7 +40,7 @@ internal static class StoreOwner
     /// <summary>
     /// Returns a sentence that says why the node may not use the store and what to do; empty if it may.
     /// </summary>
-    /// <param name="last">The last start that the store knows of.</param>
+    /// <param name="last">The store's boot record; null if the store is empty.</param>
     /// <param name="level">The protocol level of the store.</param>
     /// <param name="speaks">The protocol levels that the starting program supports.</param>
     public static string Objection(

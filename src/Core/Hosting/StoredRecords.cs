@@ -37,10 +37,10 @@ public sealed class StoredRecords
     /// <summary>The number of bytes that all records take in a file.</summary>
     public long Length { get; private set; }
 
-    /// <summary>The records as they were written.</summary>
+    /// <summary>The encoded records, ordered by tag and then by key.</summary>
     public IEnumerable<byte[]> Bytes => _byTag.Values.SelectMany(entries => entries, (_, entry) => entry.Bytes);
 
-    /// <summary>The changes that would make the same records again.</summary>
+    /// <summary>The writes that would recreate the current records in an empty store.</summary>
     public IEnumerable<StoreChange> Changes =>
         _byTag.SelectMany(each => each.Value, (each, entry) => StoreChange.Write(each.Key, entry.Key, entry.Bytes));
 
@@ -80,6 +80,7 @@ public sealed class StoredRecords
         Invariant.That(Length <= MaxLength);
     }
 
+    /// <summary>Returns the index of the first entry whose key is not below the given one.</summary>
     private static int FirstFrom(List<Entry> entries, ulong key)
     {
         if (entries.Count == 0 || entries[^1].Key < key) return entries.Count;

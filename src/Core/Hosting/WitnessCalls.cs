@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>A request to something outside the cluster that helps to decide quorum (paper 4.2.4).</summary>
-/// <param name="Timeout">When the port replies at the latest.</param>
+/// <param name="Timeout">The time within which the port always replies.</param>
 internal abstract record WitnessCall(long Id, TimeSpan Timeout) : Request;
 
 /// <summary>
@@ -15,7 +15,7 @@ internal sealed record ArbiterCall(long Id, ArbiterAddress Arbiter, Message Requ
 
 /// <summary>The result of an <see cref="ArbiterCall"/>.</summary>
 /// <param name="Answer">Null if the call has failed.</param>
-/// <param name="Fault">Why it has failed, for people.</param>
+/// <param name="Fault">A human-readable reason why the call has failed; empty on success.</param>
 internal sealed record ArbiterReply(long Id, Message? Answer, string Fault = "") : Reply(Id);
 
 /// <summary>
@@ -32,14 +32,16 @@ internal sealed record HeuristicsReply(long Id, string Fault = "") : Reply(Id);
 /// Durably writes this node's sector on a quorum disk, and then reads all sectors, bypassing any cache. The port starts
 /// no write while an earlier one to that device may still complete, even if its call has timed out.
 /// </summary>
-/// <param name="Identity">Nothing is written unless the disk has this identity, so zero only reads.</param>
+/// <param name="Identity">
+/// The expected identity of the disk. Nothing is written unless it matches, so a call with zero only reads.
+/// </param>
 internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Payload Sector, TimeSpan Timeout)
     : WitnessCall(Id, Timeout)
 {
     /// <summary>With its length and checksum a sector fits the 512 bytes that a disk writes atomically.</summary>
     public const int MaxSectorBytes = 496;
 
-    /// <summary>In place of the write, the disk gets a new identity, which empties all its sectors at once.</summary>
+    /// <summary>Instead of writing the sector, gives the disk a new identity, which empties all its sectors.</summary>
     public bool Erases { get; init; }
 }
 
@@ -49,6 +51,6 @@ internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Pa
 /// The sectors by node index, including those of removed nodes. A sector that was never written is empty or missing. A
 /// damaged sector fails the call.
 /// </param>
-/// <param name="Fault">Why the call has failed, for people.</param>
+/// <param name="Fault">A human-readable reason why the call has failed; empty on success.</param>
 internal sealed record QuorumDiskReply(long Id, ulong Identity, IReadOnlyList<Payload> Sectors, string Fault = "")
     : Reply(Id);

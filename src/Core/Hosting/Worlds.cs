@@ -4,11 +4,12 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("Ocf.Real")]
 [assembly: InternalsVisibleTo("Ocf.Sim")]
 
-// These read the table of resource options. The attributes are here because mutants compile without the project file.
+// These read the table of resource options. The attributes are in source code because mutation tests compile this
+// assembly without its project file.
 [assembly: InternalsVisibleTo("Ocf.Config")]
 [assembly: InternalsVisibleTo("Ocf.Scenarios")]
 
-// The status formats, which the program and the monitor share, need the internal health verdict.
+// The status formats, which the command-line program and the monitor share, need the internal health verdict.
 [assembly: InternalsVisibleTo("Ocf.Client")]
 
 // The client's sources, as compiled for the Coyote race tests.

@@ -1,11 +1,12 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// What a client on this node asks of a component (paper 3.3.2): a message that comes over the local socket and never
-/// from another node. The component that owns it answers with <see cref="Effects.Answer"/>.
+/// A request from a client on this node to a component (paper 3.3.2). It is a message that comes over the local socket
+/// and never from another node. The component that owns it answers with <see cref="Effects.Answer"/>.
 /// </summary>
 public abstract record ClientRequest : Message
 {
+    /// <summary>The default of <see cref="MaxOpen"/>.</summary>
     internal const int UsuallyOpen = 64;
 
     public sealed override Channel Channel => Channel.Local;
@@ -46,7 +47,7 @@ public abstract record ClientRequest : Message
     internal virtual string? Audited => null;
 }
 
-/// <summary>What a user may do on the local socket; each includes those before it.</summary>
+/// <summary>A user's access level on the local socket. Each level includes those before it.</summary>
 public enum ClientAccess
 {
     /// <summary>Read the cluster's status and state.</summary>
@@ -78,13 +79,14 @@ public abstract record ClientAnswer : Message
     /// <summary>The outcome of a command for the audit trail, without secrets.</summary>
     internal virtual string Audited => "answered";
 
+    /// <summary>Formats an outcome and its optional reason for <see cref="Audited"/>.</summary>
     private protected static string Worded(Enum outcome, string why = "") =>
         outcome.ToString().ToLowerInvariant() + (why == "" ? "" : $": {why}");
 }
 
-/// <summary>One request of one client, with all the answers to it.</summary>
-/// <param name="Session">The connection; no two of one incarnation of a node have the same number.</param>
-/// <param name="Number">Chosen by the client.</param>
+/// <summary>Identifies one request of one client, and so all the answers to it.</summary>
+/// <param name="Session">The number of the connection, which is unique within one incarnation of a node.</param>
+/// <param name="Number">The number that the client has chosen for the request.</param>
 public readonly record struct ClientCall(ulong Session, ulong Number) : IComparable<ClientCall>
 {
     public int CompareTo(ClientCall other) => (Session, Number).CompareTo((other.Session, other.Number));
@@ -95,7 +97,7 @@ public readonly record struct ClientCall(ulong Session, ulong Number) : ICompara
 public sealed record Answered(ClientCall Call, ClientAnswer Answer, bool IsLast) : Event;
 
 /// <summary>
-/// The client wants no more answers to a call, or has ended: whatever a component keeps for the call can go.
+/// Reports that a client has cancelled a call or has disconnected. A component can discard its state for that call.
 /// </summary>
 /// <param name="HasDied">The client did not end the call itself: the connection ended, or the call was lost.</param>
 public sealed record CallEnded(ClientCall Call, bool HasDied = false) : Event;

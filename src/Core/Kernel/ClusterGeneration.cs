@@ -5,10 +5,10 @@ namespace Ocf.Kernel;
 /// earlier ones, so nodes of different generations never work together. A node changes its generation by a restart.
 /// </summary>
 /// <param name="Number">
-/// Greater than the ids of all earlier views, and less than those of this generation's views.
+/// The generation's number, which is greater than the ids of all earlier views, and less than those of its own views.
 /// </param>
-/// <param name="Parent">The generation that was recovered; zero for the first one.</param>
-/// <param name="Founders">The members that bring its state. Its first quorum needs all of them.</param>
+/// <param name="Parent">The number of the generation that was recovered; zero for the first one.</param>
+/// <param name="Founders">The members that supply the initial state. The first quorum needs all of them.</param>
 /// <param name="Lost">The members that the operator has declared off. Empty after a restore.</param>
 /// <param name="Role">The role of the node that stores or sends this record.</param>
 /// <param name="Ancestors">
@@ -35,6 +35,7 @@ public sealed partial record ClusterGeneration(
 /// <summary>A node's role in a <see cref="ClusterGeneration"/>.</summary>
 public enum GenerationRole
 {
+    /// <summary>The node is one of the <see cref="ClusterGeneration.Founders"/>.</summary>
     Founder,
 
     /// <summary>The node has joined without a history of its own.</summary>

@@ -6,8 +6,8 @@ namespace Ocf.Kernel;
 /// Distinguishes a cluster from every other one with the same name and key. It is the first thing that the log commits
 /// at protocol level 4. A recovery keeps it; a restore or a new founding creates a new one.
 /// </summary>
-/// <param name="Id">Random, and never zero.</param>
-/// <param name="Date">When it was made, in seconds since 1970.</param>
+/// <param name="Id">A random number, which is never zero.</param>
+/// <param name="Date">When the identity was created, in seconds since 1970.</param>
 /// <param name="IsOriginal">The cluster was founded with it, so no member has a history from an earlier level.</param>
 /// <param name="Epoch">The epoch of the view in which the identity was created.</param>
 [Wire, Since(FeatureLevel.Identity)]
@@ -16,7 +16,7 @@ public sealed partial record ClusterIdentity([Fixed64] ulong Id, long Date, bool
     internal static string TextOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 }
 
-/// <summary>The store of this node has learnt which cluster it belongs to.</summary>
+/// <summary>Raised when this node's store has recorded which cluster it belongs to.</summary>
 internal sealed record ClusterIdentified(ClusterIdentity Cluster) : Event;
 
 /// <summary>

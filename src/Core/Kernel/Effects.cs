@@ -1,6 +1,6 @@
 namespace Ocf.Kernel;
 
-/// <summary>What kind of effect a component asked for.</summary>
+/// <summary>The kind of an effect. Each member is named after a method of <see cref="Effects"/>.</summary>
 public enum EffectKind : byte
 {
     Send,
@@ -12,7 +12,7 @@ public enum EffectKind : byte
     Answer,
 }
 
-/// <summary>One effect, in the order in which the component asked for it.</summary>
+/// <summary>One action that a component has asked its host to carry out.</summary>
 /// <param name="Delay">
 /// For a timer, the time until it fires. For an effect that leaves the node, how long it may be held.
 /// </param>
@@ -47,7 +47,7 @@ public sealed class Effects
         if (!to.IsEmpty) Add(new Effect(EffectKind.Send, message, to, staleAfter));
     }
 
-    /// <summary>Wakes this component after a delay on the node's own clock.</summary>
+    /// <summary>Sets a timer, which is delivered to this component after a delay on the node's own clock.</summary>
     public void After(TimeSpan delay, Alarm alarm)
     {
         Invariant.That(delay >= TimeSpan.Zero);
@@ -61,8 +61,9 @@ public sealed class Effects
     public void Delete(RecordRange range) => Add(new Effect(EffectKind.Delete, range, To: default, Delay: default));
 
     /// <summary>
-    /// Asks the outside world; exactly one <see cref="Reply"/> follows, if the node lives and the request was not held
-    /// back for longer than <paramref name="staleAfter"/>, which gives <see cref="HeldTooLong"/>.
+    /// Sends a request to the environment. Exactly one <see cref="Reply"/> follows, unless the node dies first. If the
+    /// request is held back for longer than <paramref name="staleAfter"/>, the component gets
+    /// <see cref="HeldTooLong"/> instead.
     /// </summary>
     public void Ask(Request request, TimeSpan staleAfter = default)
     {

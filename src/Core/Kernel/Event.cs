@@ -1,8 +1,8 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// Something that happens to a component (paper 4.8.3). Events are immutable, so one object may be shared by every
-/// receiver; that is also why the simulator allocates next to nothing for a broadcast.
+/// The base of everything that a component can receive in a step (paper 4.8.3). Events are immutable, so all receivers
+/// may share one object, and the simulator allocates almost nothing for a broadcast.
 /// </summary>
 public abstract record Event;
 
@@ -78,10 +78,12 @@ public abstract record Record : Event
     public abstract void Encode(WireWriter writer);
 }
 
-/// <summary>A question to a power switch or a resource agent, answered by one <see cref="Reply"/>.</summary>
+/// <summary>
+/// A request to the environment, such as a fencing device or a resource agent, answered by one <see cref="Reply"/>.
+/// </summary>
 public abstract record Request : Event;
 
-/// <summary>The outside world's answer, matched to its question by <see cref="Id"/>.</summary>
+/// <summary>The environment's answer to a <see cref="Request"/>, matched to it by <see cref="Id"/>.</summary>
 public abstract record Reply(long Id) : Event;
 
 /// <summary>
@@ -94,10 +96,13 @@ public sealed record HeldTooLong(Event Held, NodeSet To) : Event;
 /// <summary>How a message travels between two nodes.</summary>
 public enum Channel
 {
-    /// <summary>At most once, in any order. The sender repeats what matters.</summary>
+    /// <summary>Delivered at most once, in any order. The sender must resend a message that has to arrive.</summary>
     Datagram,
 
-    /// <summary>Once and in order while both incarnations live and neither gives the other up (paper 4.2.2).</summary>
+    /// <summary>
+    /// Delivered exactly once and in order, as long as both incarnations run and neither gives the other up as lost
+    /// (paper 4.2.2).
+    /// </summary>
     Reliable,
 
     /// <summary>
@@ -129,10 +134,10 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// </summary>
     public string Boot { get; init; } = "";
 
-    /// <summary>In seconds since 1970, as the clock of the machine has it now.</summary>
+    /// <summary>The machine's current wall-clock time, in seconds since 1970.</summary>
     public long Date { get; init; }
 
-    /// <summary>The cluster has had other nodes since the store of this node began.</summary>
+    /// <summary>Whether the set of configured nodes has changed since this node's store was created.</summary>
     public bool HadOtherNodes { get; init; }
 
     /// <summary>
@@ -149,7 +154,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// </summary>
     internal IViewHistory? History { get; init; }
 
-    /// <summary>Random bits of this incarnation.</summary>
+    /// <summary>Random bits that the environment has drawn for this incarnation.</summary>
     internal ulong Entropy { get; init; }
 
     /// <summary>The cluster's identity; null until the store has recorded it.</summary>
@@ -158,7 +163,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>The cluster and generation that the machine has recorded beside its cluster file.</summary>
     internal Evidence Evidence { get; init; }
 
-    /// <summary>What earlier incarnations of this boot have noted outside the store, in order.</summary>
+    /// <summary>The records that earlier incarnations of this boot have written outside the store, in order.</summary>
     internal IReadOnlyList<Record> BootNotes { get; init; } = [];
 
     /// <summary>The store is empty, and the cluster file is from a history that the peers may not share.</summary>
@@ -174,9 +179,13 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>
     /// Whether the machine's evidence names another cluster, or a generation that is neither this one nor an ancestor.
     /// </summary>
-    internal bool IsEvidenceForeignTo(ulong cluster) => cluster != Evidence.Cluster
-        || (Evidence.Generation != (Generation?.Number ?? 0)
-            && Generation?.Ancestors.Contains(Evidence.Generation) != true);
+    internal bool IsEvidenceForeignTo(ulong cluster)
+    {
+        if (cluster != Evidence.Cluster) return true;
+        if (Evidence.Generation == (Generation?.Number ?? 0)) return false;
+        var isAncestor = Generation?.Ancestors.Contains(Evidence.Generation) == true;
+        return !isAncestor;
+    }
 
     /// <summary>
     /// Whether this node has stood down: other nodes run the resources, and it has no peers and no quorum.

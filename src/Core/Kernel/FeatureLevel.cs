@@ -1,8 +1,9 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// The protocol level that each feature needs. Code compares a level with these names only, so the uses of one are all
-/// that a rolling upgrade to it involves. Each row, with its comment, is a row of docs/reference/protocol-levels.md.
+/// The protocol level that each feature needs. Code compares a level only with these constants, so the uses of a
+/// level's constants show everything that changes in a rolling upgrade to that level. Each constant, with its comment,
+/// is a row of docs/reference/protocol-levels.md.
 /// </summary>
 internal static class FeatureLevel
 {

@@ -64,7 +64,7 @@ internal enum HealthLevel
     Critical,
 }
 
-/// <summary>Whom a finding is about, and so how its text becomes a sentence.</summary>
+/// <summary>The grammatical form of a finding's text, which determines how it becomes a whole sentence.</summary>
 internal enum FindingForm
 {
     /// <summary>The text follows the name of the node, as in "has a slow disk".</summary>
@@ -85,6 +85,7 @@ internal enum FindingForm
     OfCluster,
 }
 
+/// <summary>Extension methods for <see cref="HealthLevel"/>.</summary>
 internal static class HealthLevels
 {
     /// <summary>Returns the level as it is spelled in JSON, metrics, traps and alerts.</summary>

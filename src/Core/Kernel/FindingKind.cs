@@ -32,7 +32,7 @@ internal sealed class FindingKind(string code, string wording, string remedy)
     /// <param name="values">One for each of the <see cref="Parameters"/>, which <c>FindingTests</c> checks.</param>
     public Finding Of(params string[] values)
     {
-        // Errors of agents and libraries may quote a password, and any reader of the status gets a finding.
+        // Errors of agents and libraries may quote a password, and every reader of the status can see a finding.
         FindingArgument[] all = [.. Parameters.Zip(values, (name, it) => new FindingArgument(name, Secrets.Mask(it)))];
         return new(code, Level, Form, Node: "", Subject: "", all, Fill(Wording, all), Fill(remedy, all));
     }
@@ -43,7 +43,7 @@ internal sealed class FindingKind(string code, string wording, string remedy)
     private static string Fill(string template, FindingArgument[] arguments)
     {
         var text = new StringBuilder();
-        // Every second part is a name. A value is never searched, so it may have braces.
+        // After the split, every second part is a placeholder's name. Values are not scanned, so they may have braces.
         foreach (var (place, part) in template.Split('{', '}').Index())
             text.Append(place % 2 == 0 ? part : Array.Find(arguments, each => each.Name == part).Value);
         return text.ToString();

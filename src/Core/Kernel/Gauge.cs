@@ -5,7 +5,7 @@ namespace Ocf.Kernel;
 /// </summary>
 /// <param name="Component">The role of the component.</param>
 /// <param name="Key">
-/// The gauge's key in the JSON status. Keys are released, so it identifies the gauge in all releases.
+/// The gauge's key in the JSON status. A released key never changes, so it identifies the gauge in all releases.
 /// </param>
 internal sealed record Gauge(string Component, string Key)
 {

@@ -1,8 +1,8 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// A deterministic state machine: the same inputs in the same order give the same effects. Everything in the cluster
-/// is one of these; nothing in them waits, reads a clock or touches the world.
+/// A deterministic state machine: the same inputs in the same order give the same effects. All cluster logic is
+/// written as components, and a component never blocks, reads a clock or performs I/O.
 /// </summary>
 /// <remarks>
 /// This folder holds the basic types that every component uses. An <c>IComponent</c> receives an <c>Event</c> in an
@@ -11,5 +11,6 @@ namespace Ocf.Kernel;
 /// </remarks>
 public interface IComponent
 {
+    /// <summary>Handles one input, and adds everything that it causes to <paramref name="effects"/>.</summary>
     void Step(in Input input, Effects effects);
 }

@@ -1,6 +1,9 @@
 namespace Ocf.Kernel;
 
-/// <summary>A component that has findings. A plug-in has only the sentences of <see cref="IReported"/>.</summary>
+/// <summary>
+/// A component that reports structured findings for the status. A plug-in cannot implement it, and reports plain
+/// sentences through <see cref="IReported"/>.
+/// </summary>
 internal interface IInspected : IReported
 {
     /// <summary>The current findings. The status adds the name of the node.</summary>
@@ -12,6 +15,7 @@ internal interface IInspected : IReported
     IEnumerable<string> IReported.Warnings => this.Texts();
 }
 
+/// <summary>Extension methods for <see cref="IInspected"/>.</summary>
 internal static class Inspections
 {
     /// <summary>

@@ -20,10 +20,12 @@ public static class Invariant
 
     /// <summary>
     /// Asserts a condition, and prints the given values on failure. A real node has no seed to replay, so a bug report
-    /// has only its log. The values are computed even if the condition holds, and must not contain a client's data. The
-    /// overload priorities keep a final string value from being mistaken for the condition's text, but a string as the
-    /// first value is taken as that text.
+    /// has only its log. The values are computed even if the condition holds, and must not contain a client's data.
     /// </summary>
+    /// <remarks>
+    /// The overload priorities keep a final string value from binding to <paramref name="text"/>. A string as the first
+    /// value does bind to it, and so replaces the condition's text.
+    /// </remarks>
     [OverloadResolutionPriority(1)]
     internal static void That<TA>(
         [DoesNotReturnIf(false)] bool condition, TA a,
@@ -81,11 +83,12 @@ public static class Invariant
         Fail($"no case handles {unmatched.GetType().Name}", nameof(IComponent.Step));
     }
 
-    // Not inlined: else each of a thousand assertions would be compiled with its own code to build the message.
+    // A separate method, so that the code that builds the message is not compiled into each of a thousand assertions.
     [DoesNotReturn]
     private static void Fail(string text, string member) => throw new InvariantViolation($"{member}: {text}");
 
-    // The values go on a second line, because the shrinker identifies a bug by the first line and changes the values.
+    // The values go on a second line. The simulator's shrinker, which minimises a failing run, identifies a bug by the
+    // first line, and the values change as it shrinks.
     [DoesNotReturn]
     private static void Fail(string text, string member, params (string Name, object? Value)[] values) => Fail(
         $"{text}\n  with {string.Join(", ", values.Select(each => $"{each.Name} = {each.Value ?? "null"}"))}", member);

@@ -1,8 +1,8 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// A node, as the protocols know it: a small number given by the configuration, opaque to everyone above
-/// (paper 4.2: "treated as an opaque blob in the API"). Names and addresses live in the configuration.
+/// Identifies a node in the protocols: a small number that the configuration assigns. Higher layers treat it as opaque
+/// (paper 4.2). The node's name and addresses are in the configuration.
 /// </summary>
 public readonly record struct NodeId(byte Index) : IComparable<NodeId>, IPacked<NodeId>
 {

@@ -30,7 +30,7 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
         }
     }
 
-    /// <summary>One more than the highest index in the set: the length of an array by node.</summary>
+    /// <summary>One more than the highest index in the set: the length of an array that is indexed by node.</summary>
     public int IndexLimit => Capacity - BitOperations.LeadingZeroCount(Bits);
 
     public static NodeSet Of(NodeId node) => new(1UL << node.Index);
@@ -44,7 +44,7 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     /// <summary>The nodes with ids 0 to <paramref name="count"/> - 1.</summary>
     public static NodeSet FirstNodes(int count) => new(count == Capacity ? ulong.MaxValue : (1UL << count) - 1);
 
-    /// <summary>Lengthens an array by node, if it has no place for one of these nodes.</summary>
+    /// <summary>Grows an array that is indexed by node, if it is too short for any node of this set.</summary>
     public void MakeRoomIn<T>(ref T[] byNode)
     {
         if (byNode.Length < IndexLimit) Array.Resize(ref byNode, IndexLimit);
@@ -66,7 +66,7 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
 
     public static NodeSet operator -(NodeSet left, NodeSet right) => new(left.Bits & ~right.Bits);
 
-    /// <summary>One value for each node, such as its name, in the order of their numbers.</summary>
+    /// <summary>Maps each node to a value, such as its name, in the order of the node numbers.</summary>
     public T[] Select<T>(Func<NodeId, T> valueOf)
     {
         var values = new T[Count];

@@ -1,8 +1,9 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// A peer has sent what no correct node sends, and the message was dropped before it changed anything. Every component
-/// may raise it without declaring it. Membership decides what follows.
+/// Reports that a peer has sent a message that no correct node sends. The message was dropped before it changed
+/// anything. Any component may raise this event without declaring it, and the membership component decides what to do
+/// about the peer.
 /// </summary>
 /// <param name="IsSenderAtFault">
 /// The sender is certainly at fault: no third node can have misled it or this node.
@@ -14,11 +15,11 @@ internal sealed record PeerMisbehaved(NodeId Node, Message Message, bool IsSende
 /// </summary>
 internal static class PeerReporting
 {
-    /// <summary>Drops a message that is wrong whatever other nodes have sent.</summary>
+    /// <summary>Reports a message that is invalid whatever other nodes have sent, so its sender is at fault.</summary>
     public static void Reject(this Effects effects, NodeId from, Message message) =>
         effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: true));
 
-    /// <summary>Drops a message that contradicts what this node holds. A third node may be the cause.</summary>
+    /// <summary>Reports a message that contradicts this node's state. A third node may be the cause.</summary>
     public static void Dispute(this Effects effects, NodeId from, Message message) =>
         effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: false));
 }

@@ -22,8 +22,8 @@ public readonly record struct LevelRange(int Oldest, int Newest)
 }
 
 /// <summary>
-/// The record in which a component keeps the protocol level in force. Its node speaks and writes by that level from
-/// then on, and no program that does not speak the level starts on the store.
+/// A record in which a component persists the protocol level in force. Once it is written, the node encodes messages
+/// and records at that level, and a program that does not support the level refuses to start on the store.
 /// </summary>
 public interface ILevelRecord
 {

@@ -1,7 +1,8 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// The records of one kind whose keys lie between two, both included: one record, the front of a log, or its end.
+/// The records of one type whose keys lie from <paramref name="First"/> to <paramref name="Last"/>, both included.
+/// Components use it to delete a single record, or the front or the end of a log.
 /// </summary>
 /// <param name="Tag">See <see cref="Record.Tag"/>.</param>
 public sealed record RecordRange(int Tag, ulong First, ulong Last) : Event

@@ -11,7 +11,7 @@ namespace Ocf.Kernel;
 /// </remarks>
 internal static class Secrets
 {
-    /// <summary>Stands in place of a secret.</summary>
+    /// <summary>The text that is shown in place of a secret.</summary>
     public const string Masked = "(a secret)";
 
     /// <summary>A parameter whose name has this suffix gives the file that contains its value.</summary>
@@ -34,9 +34,13 @@ internal static class Secrets
     /// </summary>
     public static bool IsPassword(string name) => EndsWithAny(name.Replace('-', '_'), Passwords);
 
+    /// <summary>Whether the parameter's name suggests a secret, or its value contains a password.</summary>
     public static bool IsSecret(string name, string value) => IsSuspect(name) || Within(value).Any();
 
-    /// <summary>A short number or duration, a flag, an IPv4 address or a path, unless its name is suspect.</summary>
+    /// <summary>
+    /// Whether anybody may see the value: it is a flag, an absolute path, an IPv4 address (with or without a prefix
+    /// length) or a short number or duration, and the parameter's name does not suggest a secret.
+    /// </summary>
     public static bool IsHarmless(string name, string value) => !IsSuspect(name) && value.Split('/') switch
     {
         ["true" or "false" or "yes" or "no" or "on" or "off"] => true,
@@ -65,7 +69,8 @@ internal static class Secrets
     }
 
     /// <summary>
-    /// Scans the text word by word, and yields each password that follows a URL scheme or a telling name.
+    /// Scans the text word by word, and yields the range of each password that follows a URL scheme or a name such as
+    /// <c>password</c>.
     /// </summary>
     private static IEnumerable<Range> Find(string text)
     {
@@ -103,6 +108,8 @@ internal static class Secrets
     {
         if (!IsPassword(name) && !EndsWithAny(name, Abbreviations)) return null;
         var rest = text.AsSpan(at);
+
+        // The length of the separator between the name and its value; zero if no value follows.
         var gap = rest switch
         {
             [' ', '=', ' ', ..] => 3,
@@ -123,6 +130,7 @@ internal static class Secrets
         return end > start ? start..end : null;
     }
 
+    /// <summary>Returns the index of the first stop character from the start on, or else the text's length.</summary>
     private static int EndOf(string text, int start, string stops)
     {
         var length = text.AsSpan(start).IndexOfAny(stops);

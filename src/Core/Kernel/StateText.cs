@@ -6,7 +6,7 @@ namespace Ocf.Kernel;
 /// A dump of a component's state as names and values in a fixed order, for people who inspect a live or replayed node.
 /// It is built on demand only, and no protocol reads it.
 /// </summary>
-/// <param name="nameOf">The name of a node.</param>
+/// <param name="nameOf">Returns the name of a node.</param>
 public sealed class StateText(Func<NodeId, string> nameOf)
 {
     private readonly List<StateLine> _lines = [];
@@ -21,7 +21,7 @@ public sealed class StateText(Func<NodeId, string> nameOf)
 
     public void Add(string name, NodeSet nodes) => Add(name, NamesOf(nodes));
 
-    /// <summary>A number, an enumeration, a view id or a time; whatever prints alike everywhere.</summary>
+    /// <summary>Adds a value such as a number, a view id or a time, formatted with the invariant culture.</summary>
     public void Add<T>(string name, T value) where T : struct, IFormattable =>
         Add(name, value.ToString(null, CultureInfo.InvariantCulture));
 
@@ -30,10 +30,10 @@ public sealed class StateText(Func<NodeId, string> nameOf)
     public string NamesOf(NodeSet nodes) => nodes.IsEmpty ? "none" : string.Join(' ', nodes.Select(nameOf));
 }
 
-/// <summary>One thing that a component holds.</summary>
+/// <summary>One named value in the dump of a component's state.</summary>
 public readonly record struct StateLine(string Name, string Value);
 
-/// <summary>A component that shows what it holds.</summary>
+/// <summary>A component that can dump its state into a <see cref="StateText"/>.</summary>
 public interface IDescribed
 {
     void Describe(StateText state);

@@ -1,6 +1,6 @@
 namespace Ocf.Kernel;
 
-/// <summary>A component with a part of its own in <c>ocf status</c>.</summary>
+/// <summary>A component that contributes its own section to <c>ocf status</c>.</summary>
 public interface IReported
 {
     IEnumerable<StatusValue> Status => [];
@@ -12,7 +12,7 @@ public interface IReported
 }
 
 /// <summary>One component's section of a node's status.</summary>
-/// <param name="Component">Its role.</param>
+/// <param name="Component">The role of the component.</param>
 [Wire]
 public sealed partial record StatusSection(
     [Max(255)] string Component,
@@ -29,9 +29,9 @@ public sealed partial record StatusSection(
 }
 
 /// <summary>
-/// One value of a section. Programs read it too, so it has one type: a number, a yes or no, or a text.
+/// One named value of a status section. Programs read it too, so it is typed: a number, a flag or a text.
 /// </summary>
-/// <param name="Name">In lower case, such as <c>views in this life</c>.</param>
+/// <param name="Name">The name in lower case, such as <c>views in this life</c>.</param>
 [Wire]
 public sealed partial record StatusValue(
     [Max(400)] string Name, long? Number = null, bool? Flag = null, [Max(1000)] string? Text = null)

@@ -57,15 +57,15 @@ public sealed class RetiredAttribute : Attribute
 }
 
 /// <summary>
-/// The most that a field may hold: elements of a list, bytes of a text, or the largest value of a number, which then
-/// cannot be negative. What exceeds it makes the message unreadable, before anything is allocated for it.
+/// The upper limit of a field: the number of elements of a list, the bytes of a text, or the largest value of a number,
+/// which then cannot be negative. A field that exceeds it makes the message unreadable, before anything is allocated.
 /// </summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 public sealed class MaxAttribute : Attribute
 {
     public MaxAttribute(long value) => Value = value;
 
-    /// <param name="each">The most that one element of the list may hold.</param>
+    /// <param name="each">The upper limit of each element of the list.</param>
     public MaxAttribute(long value, long each)
     {
         Value = value;
@@ -74,10 +74,13 @@ public sealed class MaxAttribute : Attribute
 
     public long Value { get; }
 
-    /// <summary>Zero where elements have no bound.</summary>
+    /// <summary>The upper limit of each element of a list; zero if there is none.</summary>
     public long Each { get; }
 }
 
-/// <summary>A number that is never small, such as a hash: eight bytes instead of up to ten.</summary>
+/// <summary>
+/// Encodes a number in exactly eight bytes. It suits values that are never small, such as hashes, for which the
+/// variable-length encoding would take up to ten.
+/// </summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 public sealed class Fixed64Attribute : Attribute;

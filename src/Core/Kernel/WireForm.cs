@@ -17,7 +17,7 @@ public delegate Event WireDecoder(ref WireReader reader);
 /// <param name="Since">The protocol level since which the type exists.</param>
 public sealed record WireForm(int Tag, string Name, int Since, WireDecoder Decode)
 {
-    /// <summary>How many messages and records a family can have, those included that are no longer used.</summary>
+    /// <summary>The number of message and record types that a family can have, including retired ones.</summary>
     public const int FamilySize = 64;
 
     public int Family => Tag / FamilySize;

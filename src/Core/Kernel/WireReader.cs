@@ -32,10 +32,10 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <summary>True once the input has proved invalid. The values read since then are meaningless.</summary>
     public bool Failed { get; private set; }
 
-    /// <summary>At the end of the message, or of the part of it that is being read.</summary>
+    /// <summary>Whether the message, or the part of it that is being read, has no more bytes.</summary>
     public readonly bool IsAtEnd => _rest.IsEmpty;
 
-    /// <summary>Read to the end without a fault.</summary>
+    /// <summary>Whether the input was read to its end without an error.</summary>
     public readonly bool IsComplete => !Failed && IsAtEnd;
 
     /// <summary>
@@ -53,7 +53,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return 0;
     }
 
-    /// <summary>Passes over the value of a field that this program does not know.</summary>
+    /// <summary>Skips the value of a field that this program does not know.</summary>
     public void Skip(uint key)
     {
         switch (key & WireTypeMask)
@@ -107,7 +107,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     }
 
     /// <summary>
-    /// A number that is at most <paramref name="max"/>, such as an index or the value of an enumeration.
+    /// Reads a number such as an index or the value of an enumeration, and fails if it exceeds <paramref name="max"/>.
     /// </summary>
     public ulong UpTo(ulong max)
     {
@@ -117,7 +117,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return 0;
     }
 
-    /// <summary>A signed number, see <see cref="WireWriter.ZigZag"/>.</summary>
+    /// <summary>Reads a signed number; see <see cref="WireWriter.ZigZag"/>.</summary>
     public long Int()
     {
         var value = UInt();
@@ -146,6 +146,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return default;
     }
 
+    /// <summary>Reads a text, and fails if it is not UTF-8 or has more than <paramref name="max"/> bytes.</summary>
     public string Text(int max)
     {
         var span = Bytes();
@@ -194,6 +195,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return rest;
     }
 
+    /// <summary>Continues after the field that <see cref="Enter"/> began.</summary>
     public void Leave(ReadOnlySpan<byte> rest)
     {
         if (!Failed) _rest = rest;
@@ -236,6 +238,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return message;
     }
 
+    /// <summary>Marks the input as invalid, and discards the rest of it.</summary>
     public void Fail()
     {
         Failed = true;

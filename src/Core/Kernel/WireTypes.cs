@@ -1,6 +1,6 @@
 namespace Ocf.Kernel;
 
-/// <summary>A value that travels as one unsigned number, such as a set of nodes.</summary>
+/// <summary>A value that is serialized as one unsigned number, such as a set of nodes.</summary>
 public interface IPacked<TSelf>
     where TSelf : struct, IPacked<TSelf>
 {
@@ -22,16 +22,16 @@ public interface IWirePart<TSelf>
     static abstract TSelf Decode(ref WireReader reader);
 }
 
-/// <summary>A type with a check of its fields in combination, which runs when it is decoded.</summary>
+/// <summary>A type that validates its fields in combination, after it is decoded.</summary>
 public interface IWireChecked
 {
-    /// <summary>False makes the whole message unreadable.</summary>
+    /// <summary>Returns whether the fields are consistent. False makes the whole message unreadable.</summary>
     bool IsWellFormed();
 }
 
 /// <summary>Decodes a message of any known type from its tag and its fields.</summary>
 public interface IMessageReader
 {
-    /// <summary>Null for a number that is not known, and where the fields cannot be read.</summary>
+    /// <summary>Reads a message. Returns null if its tag is unknown, or its fields cannot be read.</summary>
     Message? ReadMessage(ref WireReader reader);
 }

@@ -10,16 +10,17 @@ namespace Ocf.Kernel;
 /// value is zero, false or empty is left out. The buffer is reused; <see cref="Written"/> is valid until
 /// <see cref="Clear"/>.
 /// </summary>
-/// <param name="capacity">The first size of the buffer, which grows.</param>
+/// <param name="capacity">The initial size of the buffer, which grows as needed.</param>
 public sealed class WireWriter(int capacity = 256)
 {
-    /// <summary>The largest encoded message, in bytes; what a datagram carries with its envelope.</summary>
+    /// <summary>The maximum size of an encoded message in bytes. With its envelope it fits in a datagram.</summary>
     public const int MaxLength = 60_000;
 
     private const int Places = 64;
 
-    // Predicts the width of a part's length prefix: the bytes beyond one that it took last time, by depth and key. A
-    // wrong guess costs moving the part.
+    // A part's length prefix precedes its body, so space must be reserved before the length is known. This table
+    // predicts the prefix's width: the bytes beyond one that it took last time, by depth and key. After a wrong guess
+    // the body has to be moved.
     private Widths _wider;
     private byte[] _buffer = new byte[Math.Max(1, capacity)];
     private uint _depth;
@@ -37,7 +38,7 @@ public sealed class WireWriter(int capacity = 256)
         _depth = 0;
     }
 
-    /// <summary>An unsigned number in groups of seven bits, lowest first.</summary>
+    /// <summary>Writes a varint: an unsigned number in groups of seven bits, lowest first.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void UInt(ulong value)
     {
@@ -46,7 +47,7 @@ public sealed class WireWriter(int capacity = 256)
         else LongUInt(value);
     }
 
-    /// <summary>A field that holds a number.</summary>
+    /// <summary>Writes a field that holds a number, unless the number is zero.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void UInt(uint key, ulong value)
     {
@@ -55,7 +56,10 @@ public sealed class WireWriter(int capacity = 256)
         UInt(value);
     }
 
-    /// <summary>A field of eight bytes: shorter than <see cref="UInt(uint, ulong)"/> for a hash.</summary>
+    /// <summary>
+    /// Writes a field of eight bytes, unless the number is zero. For a hash this is shorter than
+    /// <see cref="UInt(uint, ulong)"/>.
+    /// </summary>
     public void Fixed64(uint key, ulong value)
     {
         if (value == 0) return;
@@ -63,10 +67,10 @@ public sealed class WireWriter(int capacity = 256)
         BinaryPrimitives.WriteUInt64LittleEndian(Reserve(sizeof(ulong)), value);
     }
 
-    /// <summary>A signed number as an unsigned one that is small where the magnitude is small.</summary>
+    /// <summary>Maps a signed number to an unsigned one, so that a small magnitude gives a short varint.</summary>
     public static ulong ZigZag(long value) => unchecked((ulong)(value << 1 ^ value >> 63));
 
-    /// <summary>The length of a text, and the text.</summary>
+    /// <summary>Writes the length of a text in bytes, followed by the text in UTF-8.</summary>
     public void Text(string value)
     {
         var length = Encoding.UTF8.GetByteCount(value);
@@ -74,10 +78,10 @@ public sealed class WireWriter(int capacity = 256)
         Encoding.UTF8.GetBytes(value, Reserve(length));
     }
 
-    /// <summary>As many whole characters of a text as fit the bound.</summary>
+    /// <summary>Writes a text, truncated to the whole characters that fit in <paramref name="max"/> bytes.</summary>
     public void Text(string value, int max) => Text(Fitting(value, max));
 
-    /// <summary>A field that holds a text.</summary>
+    /// <summary>Writes a field that holds a text, unless the text is empty.</summary>
     public void Text(uint key, string value, int max)
     {
         if (value.Length == 0) return;
@@ -85,7 +89,7 @@ public sealed class WireWriter(int capacity = 256)
         Text(value, max);
     }
 
-    /// <summary>The length of a payload, and the payload.</summary>
+    /// <summary>Writes the length of a payload, followed by its bytes.</summary>
     public void Payload(Payload value, int max)
     {
         Invariant.That(value.Bytes.Length <= max);
@@ -93,7 +97,7 @@ public sealed class WireWriter(int capacity = 256)
         value.Bytes.Span.CopyTo(Reserve(value.Bytes.Length));
     }
 
-    /// <summary>A field that holds a payload.</summary>
+    /// <summary>Writes a field that holds a payload, unless the payload is empty.</summary>
     public void Payload(uint key, Payload value, int max)
     {
         if (value.Bytes.IsEmpty) return;
@@ -188,6 +192,7 @@ public sealed class WireWriter(int capacity = 256)
         return span;
     }
 
+    /// <summary>An inline array with one byte for each slot of the prediction table.</summary>
     [InlineArray(Places)]
     private struct Widths
     {

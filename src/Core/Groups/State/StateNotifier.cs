@@ -10,11 +10,15 @@ namespace Ocf.Groups;
 public sealed record MirroredEntriesChanged(
     IReadOnlyList<StateEntry> Written, IReadOnlyList<StateEntry> Removed, bool IsWhole) : Event
 {
-    /// <summary>What was added to the <see cref="AuditTrail"/>.</summary>
+    /// <summary>The records that were added to the <see cref="AuditTrail"/>.</summary>
     internal IReadOnlyList<AuditRecord> Audited { get; init; } = [];
 }
 
-/// <summary>Notifies the other components of this node of changes to the entries that concern them.</summary>
+/// <summary>
+/// Notifies the other components of this node of changes to the replicated state. <see cref="ReplicatedState"/> calls
+/// it. Mirrored entries are reported in <see cref="MirroredEntriesChanged"/>, and the cluster's other internal entries
+/// in <see cref="ClusterEntriesChanged"/>.
+/// </summary>
 internal sealed class StateNotifier(StateMachine machine)
 {
     // Audit records that are not reported yet. Most commands change no mirrored entry, so the records of a whole batch

@@ -21,19 +21,22 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     private readonly SortedDictionary<ClientCall, Watch> _watches = [];
 
-    // Watches that have yet to receive a replaced state. They get no changes until then.
+    // Watches that have yet to receive the state after a snapshot replaced it. They get no changes until then.
     private readonly SortedDictionary<ClientCall, ReadState> _behind = [];
     private readonly Queue<Change> _recent = new();
 
-    // _recent contains every change after this revision.
+    // The queue of recent changes contains every change after this revision.
     private ulong _recentAfter;
 
-    // The removals before the changes in _recent, and all removals so far.
+    // The removals that precede the recent changes.
     private RemovalMarks _removedEarlier = new(0);
+
+    // All removals so far.
     private RemovalMarks _removed = new(0);
+
     private ulong _applied;
 
-    /// <summary>How many clients watch.</summary>
+    /// <summary>The number of open watches.</summary>
     public int Watches => _watches.Count + _behind.Count;
 
     /// <summary>Resets the history to a snapshot, whose preceding changes are unknown.</summary>
@@ -46,6 +49,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _removed = new(_applied, head.Removals);
     }
 
+    /// <summary>
+    /// Answers a query or a read, or starts a watch. A watch that can resume gets only the changes that it has missed.
+    /// </summary>
     public void Answer(ReadState read, Effects effects)
     {
         Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
@@ -119,6 +125,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         ResyncWatches(effects);
     }
 
+    /// <summary>Restarts a few of the watches that are behind, and sets a timer for the rest.</summary>
     public void ResyncWatches(Effects effects)
     {
         foreach (var (call, watch) in _behind.Take(MaxResyncsPerStep).ToArray())
@@ -131,7 +138,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (_behind.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
     }
 
-    /// <summary>Whether all that the watch has missed is among the recent changes.</summary>
+    /// <summary>Whether every change that the watch has missed is among the recent changes.</summary>
     private bool CanResume(ReadState watch)
     {
         if (watch.After == 0 || watch.After > machine.At.Position) return false;
@@ -251,12 +258,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         public ulong LastSent { get; set; }
     }
 
+    /// <summary>The changes that one command has made to the state.</summary>
     /// <param name="Parts">What the command changed, in order.</param>
     /// <param name="Audited">The records that the command added to the audit trail.</param>
     /// <param name="Forgotten">The records that it evicted from the audit trail.</param>
     private readonly record struct Change(
         ulong Revision, StateChange[] Parts, AuditRecord[] Audited, AuditRecord[] Forgotten)
     {
+        /// <summary>The changed entries, followed by the changes of the audit trail in the form of entries.</summary>
         public StateChange[] WithTrail =>
         [
             .. Parts,

@@ -9,6 +9,8 @@ namespace Ocf.Groups;
 /// </summary>
 internal static class BranchRecovery
 {
+    /// <summary>Returns the instructions to commit or roll back the branches of the store that is recovered.</summary>
+    /// <param name="asked">The client's request, which lists the branches that it has found in the store.</param>
     /// <param name="entries">All transaction entries, as read atomically by one command.</param>
     public static IReadOnlyList<BranchOrder> Judge(RecoverBranches asked, IReadOnlyList<StateEntry> entries)
     {

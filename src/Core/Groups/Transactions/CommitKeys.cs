@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The idempotency keys of the last branches that a store has committed in one phase. They are persisted, so they
-/// survive a crash.
+/// The idempotency keys of the last branches that a store has committed in one phase. <see cref="StoreTable"/> uses
+/// them to recognise a repeated commit. They are persisted, so they survive a crash.
 /// </summary>
 internal sealed class CommitKeys
 {
@@ -12,6 +12,7 @@ internal sealed class CommitKeys
     private readonly Queue<string> _inOrder = new();
     private ulong _last;
 
+    /// <summary>Whether any key has been evicted, in which case an unknown key may still have been committed.</summary>
     public bool HasForgotten => _last > StoreLimits.Keys;
 
     public bool Contains(string once) => _keys.Contains(once);

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class DoubtfulTransactions
 {
+    // Only the length and the last character of this example are used to recognise a timestamp.
     private const string Format = "2000-01-01T00:00:00Z";
 
     public static readonly Gauge InDoubt = new("transactions", "in doubt");
@@ -68,7 +69,10 @@ internal sealed class DoubtfulTransactions
         ];
     }
 
-    /// <summary>The name of the transaction in the key <c>commit/STORE/ocf-DOMAIN-NAME/BRANCH</c>.</summary>
+    /// <summary>
+    /// Extracts the transaction's name from the key <c>commit/STORE/ocf-DOMAIN-NAME/BRANCH</c>. Returns the whole key
+    /// if it has another form.
+    /// </summary>
     private static string NameIn(string key) =>
         key[TransactionEntries.Prefix.Length..].Split(TransactionEntries.Separator) is [_, _, var id, ..]
             ? id[(id.LastIndexOf('-') + 1)..]

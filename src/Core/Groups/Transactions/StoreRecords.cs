@@ -5,6 +5,8 @@ namespace Ocf.Groups;
 
 /// <summary>One entry of a node's store.</summary>
 /// <param name="Slot">The record's key on disk, which is unique among entries.</param>
+/// <param name="Name">The entry's key, as clients know it.</param>
+/// <param name="Version">The version of the branch that last wrote the entry.</param>
 [Wire(20, 32), Since(2)]
 public sealed partial record EntryRecord(
     ulong Slot,
@@ -19,7 +21,7 @@ public sealed partial record EntryRecord(
 
     public int CountBytes() => CountBytes(Name, Value);
 
-    /// <summary>About how many bytes an entry takes on the disk.</summary>
+    /// <summary>Estimates the size of an entry on disk, in bytes.</summary>
     internal static int CountBytes(string key, string? value) =>
         OverheadBytes + Encoding.UTF8.GetByteCount(key) + Encoding.UTF8.GetByteCount(value ?? "");
 }
@@ -57,6 +59,7 @@ public sealed partial record BranchRecord(
 /// oldest.
 /// </summary>
 /// <param name="Number">The sequence number of the commit.</param>
+/// <param name="Once">The idempotency key.</param>
 [Wire(20, 34), Since(2)]
 public sealed partial record CommitKeyRecord(ulong Number, [Max(StateCommand.MaxOnce)] string Once) : Record
 {

@@ -20,22 +20,22 @@ public sealed partial record StoreTold(
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreValue> Entries) : ClientAnswer;
 
 /// <summary>A value in the store, and its version.</summary>
-/// <param name="Value">Absent if there is no such entry.</param>
+/// <param name="Value">Null if there is no such entry.</param>
 /// <param name="Version">Grows with each write of the entry; zero if there is no value.</param>
 [Wire]
 public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string? Value, ulong Version);
 
 /// <summary>Asks the store to prepare a branch of a transaction, which guarantees that it can be committed.</summary>
 /// <param name="Branch">A unique name. Preparing a branch that is already prepared does nothing.</param>
-/// <param name="Reads">What the client has read.</param>
+/// <param name="Reads">The entries that the client has read. The branch is refused if any has changed since.</param>
 /// <param name="IsAlone">No other store takes part, so the branch is committed at once, in one phase.</param>
 /// <param name="Once">
-/// An idempotency key for a branch that is alone: a second branch with the same key changes nothing, and is answered as
+/// An idempotency key for a one-phase commit: a second branch with the same key changes nothing, and is answered as
 /// done. Empty for none.
 /// </param>
 /// <param name="IsRetry">
-/// The branch is alone and was sent before. A store that may have forgotten its key does nothing, and answers
-/// <see cref="BranchState.Unreachable"/>.
+/// The request is a one-phase commit that was sent before. A store that may have evicted its idempotency key does
+/// nothing, and answers <see cref="BranchState.Unreachable"/>.
 /// </param>
 [Wire(20, 18), Since(2), ReleasedAt(2)]
 public sealed partial record PrepareBranch(
@@ -53,8 +53,8 @@ public sealed partial record PrepareBranch(
 [Wire]
 public readonly partial record struct StoreRead([Max(StoreLimits.Key)] string Key, ulong Version);
 
-/// <summary>A write of a branch.</summary>
-/// <param name="Value">Absent to remove the entry.</param>
+/// <summary>One entry that a branch writes or removes.</summary>
+/// <param name="Value">The new value; null to remove the entry.</param>
 [Wire]
 public readonly partial record struct StoreWrite(
     [Max(StoreLimits.Key)] string Key, [Max(StoreLimits.Value)] string? Value);
@@ -66,7 +66,7 @@ public sealed partial record EndBranch([Max(TransactionLimits.Branch)] string Br
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>Reports the state of a branch to its client.</summary>
+/// <summary>The answer to <c>PrepareBranch</c> and <c>EndBranch</c>: the resulting state of the branch.</summary>
 /// <param name="Why">The reason for a refusal, as a human-readable clause.</param>
 [Wire(20, 20), Since(2)]
 public sealed partial record BranchTold(BranchState State, [Max(400)] string Why) : ClientAnswer;
@@ -84,7 +84,7 @@ public sealed partial record ListBranches : ClientRequest
 public sealed partial record BranchesTold(
     [Max(StoreLimits.Branches, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer;
 
-/// <summary>How much the store of a node holds. What exceeds a limit is refused.</summary>
+/// <summary>The size limits of a node's transactional store. A request that exceeds one is refused.</summary>
 public static class StoreLimits
 {
     /// <summary>The longest key, in bytes.</summary>
@@ -93,15 +93,15 @@ public static class StoreLimits
     /// <summary>The longest value, in bytes.</summary>
     public const int Value = 8 << 10;
 
-    /// <summary>The most entries that one branch reads, and that it writes.</summary>
+    /// <summary>The maximum number of reads in one branch or request, and also of writes in one branch.</summary>
     public const int Parts = 64;
 
-    /// <summary>The most branches that are prepared at a time.</summary>
+    /// <summary>The maximum number of branches that are prepared at the same time.</summary>
     public const int Branches = 1000;
 
     /// <summary>The number of commits whose idempotency keys are remembered.</summary>
     public const int Keys = 1000;
 
-    /// <summary>All entries and branches together, in bytes.</summary>
+    /// <summary>The maximum size of all entries and branches together, in bytes.</summary>
     public const int Total = 16 << 20;
 }

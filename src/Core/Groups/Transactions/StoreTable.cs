@@ -15,8 +15,8 @@ namespace Ocf.Groups;
 internal sealed class StoreTable
 {
     /// <summary>
-    /// The low bits of a version, which count the commits of one incarnation. No incarnation commits more branches than
-    /// fit.
+    /// The number of low bits of a version that count the commits of one incarnation; the incarnation is in the bits
+    /// above. No incarnation commits more branches than fit.
     /// </summary>
     private const int CommitBits = 24;
 
@@ -54,6 +54,7 @@ internal sealed class StoreTable
     public StoreValue Read(string key) =>
         _entries.TryGetValue(key, out var entry) ? new StoreValue(entry.Value, entry.Version) : default;
 
+    /// <summary>Validates a branch and prepares it, or commits it at once if it is a one-phase commit.</summary>
     public BranchTold Prepare(PrepareBranch asked, Effects effects)
     {
         if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, Why: "");
@@ -117,6 +118,7 @@ internal sealed class StoreTable
         return null;
     }
 
+    /// <summary>Applies the writes of a committed branch to the entries, and then deletes the branch.</summary>
     private void CarryOut(BranchRecord branch, Effects effects)
     {
         Invariant.That(branch.Version > 0);
@@ -151,6 +153,7 @@ internal sealed class StoreTable
         _bytes += entry.CountBytes();
     }
 
+    /// <summary>Registers a prepared branch, and locks the keys that it reads and writes.</summary>
     private void Hold(BranchRecord branch)
     {
         Invariant.That(!branch.Writes.Any(write => _written.Contains(write.Key)));
@@ -161,6 +164,7 @@ internal sealed class StoreTable
         foreach (var (key, _) in branch.Writes) _written.Add(key);
     }
 
+    /// <summary>Deletes a branch's record, and unlocks its keys.</summary>
     private void Forget(BranchRecord branch, Effects effects)
     {
         effects.Delete(new RecordRange(BranchRecord.Wire.Tag, branch.Slot, branch.Slot));

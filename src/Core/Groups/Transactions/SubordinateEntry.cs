@@ -5,8 +5,10 @@ namespace Ocf.Groups;
 /// <param name="Text">The description that its client gave.</param>
 public sealed record SubordinateEntry(SubordinateState State, string Name, string Text)
 {
+    /// <summary>The entry's value in the replicated state, which <see cref="Read"/> parses.</summary>
     internal string Value => $"{State} {Name} {Text}";
 
+    /// <summary>Parses an entry of the replicated state.</summary>
     /// <returns>Null if the entry is of another kind, or an administrator has written something else into it.</returns>
     public static SubordinateEntry? Read(string key, string value)
     {

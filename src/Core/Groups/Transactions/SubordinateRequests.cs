@@ -2,7 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The branch of a superior transaction for which a transaction of this cluster stands.</summary>
+/// <summary>
+/// Identifies the branch of an outer (superior) transaction that a transaction of this cluster carries out.
+/// </summary>
 /// <param name="Participant">What the superior coordinator calls this cluster. No other superior uses the name.</param>
 [Wire]
 public sealed partial record SuperiorBranch(
@@ -37,12 +39,13 @@ public sealed partial record ListSubordinates([Max(TransactionLimits.Participant
 }
 
 /// <summary>
-/// The superior's waiting branches. If there are too many, the rest are listed once these are decided.
+/// The answer to <c>ListSubordinates</c>: the branches that wait for the superior's decision. If there are too many,
+/// the rest are listed once these are decided.
 /// </summary>
 [Wire(14, 22), Since(2)]
 public sealed partial record SubordinatesListed(
     [Max(SubordinatesListed.Most, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer
 {
-    /// <summary>The most branches in one answer.</summary>
+    /// <summary>The maximum number of branches in one answer.</summary>
     public const int Most = 5000;
 }

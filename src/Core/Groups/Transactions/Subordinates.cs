@@ -3,9 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Transactions that are a branch of a superior one (paper 4.3.6; interposition in X/Open). Such a transaction writes
-/// its decision to commit as usual, and with it an entry that suspends this decision. The superior's commit removes
-/// that entry. Its rollback removes the decision too, so the branches are rolled back by presumed abort.
+/// Handles, for <see cref="TransactionMonitor"/>, the transactions that are a branch of a superior one (paper 4.3.6;
+/// interposition in X/Open). Such a transaction writes its decision to commit as usual, together with an entry that
+/// suspends this decision. The superior's commit removes that entry. The superior's rollback removes the decision too,
+/// so the branches are rolled back by presumed abort.
 /// </summary>
 internal static class Subordinates
 {
@@ -54,10 +55,12 @@ internal static class Subordinates
             _ when done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown) =>
                 TransactionOutcome.Unavailable,
             SubordinateState.Prepared => null,
+            // An administrator's request succeeds only if the entry already records that same decision.
             var state when asked.IsHeuristic => state == wanted ? meant : TransactionOutcome.Invalid,
             // Without an entry, the same decision has been carried out before, or the transaction was rolled back.
             null => meant,
             SubordinateState.Contradicted => TransactionOutcome.Mixed,
+            // An administrator has decided before the superior, so the entry must be removed or marked as contradicted.
             _ => null,
         };
         if (outcome is { } answer)

@@ -25,14 +25,17 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     public TransactionPhase Phase { get; private set; }
 
-    /// <summary>The request that began the transaction, and whose end ends it.</summary>
+    /// <summary>
+    /// The request that began the transaction. Ending it abandons the transaction, unless the decision is already
+    /// submitted.
+    /// </summary>
     public ClientCall Call => begun.Call;
 
     public string Name => name;
 
     public bool IsCommitted => _outcome == TransactionOutcome.Committed;
 
-    /// <summary>Whether the client has ended its request, and gets no more answers.</summary>
+    /// <summary>Whether the client has ended the request that began the transaction.</summary>
     public bool IsLeft { get; private set; }
 
     /// <summary>
@@ -139,7 +142,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Send(action: null, effects);
     }
 
-    /// <summary>A request of the client has ended, and perhaps the client with it.</summary>
+    /// <summary>Handles the end of any client request, whether it was cancelled or its client has died.</summary>
     public void OnCallEnded(ClientCall call, Effects effects)
     {
         if (call == _asks) _asks = null;
@@ -174,6 +177,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         TransactionEntries.IsParticipant(branch.Participant)
         && branch.Branch.StartsWith(_id + TransactionEntries.Separator, StringComparison.Ordinal);
 
+    /// <summary>Begins the first phase, or commits in one phase if a single branch allows that.</summary>
     private void Prepare(Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Working && _branches.All(each => each.State == BranchState.Worked));
@@ -190,6 +194,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Send(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
 
+    /// <summary>Submits the decision to commit, now that every branch is prepared or read-only.</summary>
     private void Decide(Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Preparing && _revision > 0);
@@ -205,6 +210,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun, _superior));
     }
 
+    /// <summary>Ends the transaction with the result of its one-phase commit.</summary>
     private void EndSingle(BranchState state, Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Single && _branches.Count == 1 && _superior is null);
@@ -233,6 +239,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Send(BranchAction.Rollback, effects);
     }
 
+    /// <summary>Ends the transaction with an outcome that needs no further action on its branches.</summary>
     private void End(TransactionOutcome outcome, Effects effects)
     {
         Invariant.That(outcome != TransactionOutcome.Committed || _branches.Count <= 1);

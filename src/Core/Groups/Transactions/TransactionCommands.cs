@@ -53,7 +53,8 @@ internal static class TransactionCommands
         new(StateCommand.Of(new StateAction(StateActionKind.Remove, TransactionEntries.Open(name))));
 
     /// <summary>
-    /// Removes the decisions that have been carried out, and records the branches that a store has ended otherwise.
+    /// Removes the commit entries of the finished branches, and records each branch that its store has ended against
+    /// the decision (a heuristic outcome).
     /// </summary>
     public static StateCommand Finish(IReadOnlyList<BranchReport> branches, string text)
     {
@@ -71,7 +72,10 @@ internal static class TransactionCommands
     }
 }
 
-/// <summary>Tags the command that opens a transaction.</summary>
+/// <summary>
+/// Tags the command that opens a transaction. A tag is the <c>Purpose</c> of a <see cref="ComponentCommand"/>, and
+/// tells the monitor which command a result belongs to.
+/// </summary>
 /// <param name="Number">The number of the transaction on its node, as in the records below.</param>
 internal sealed record Beginning(ulong Number);
 

@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 /// </summary>
 public static class TransactionEntries
 {
-    /// <summary>What the keys of all these entries begin with.</summary>
+    /// <summary>The common prefix of the keys of all transaction entries.</summary>
     public const string Prefix = ClusterEntry.Prefix + "transactions/";
 
     /// <summary>
@@ -17,16 +17,19 @@ public static class TransactionEntries
     /// </summary>
     public const string Domain = Prefix + "domain";
 
-    /// <summary>Transactions that are begun, and not yet decided.</summary>
+    /// <summary>The key prefix of transactions that are begun, and not yet decided.</summary>
     public const string OpenPrefix = Prefix + "open/";
 
-    /// <summary>Branches that are to be committed.</summary>
+    /// <summary>The key prefix of branches that are to be committed.</summary>
     public const string CommitPrefix = Prefix + "commit/";
 
-    /// <summary>Branches that ended against the decision. They stay until an administrator removes them.</summary>
+    /// <summary>
+    /// The key prefix of branches that ended against the decision. These entries stay until an administrator removes
+    /// them.
+    /// </summary>
     public const string ContradictedPrefix = Prefix + "contradicted/";
 
-    /// <summary>Branches of superior transactions (<see cref="SubordinateEntry"/>).</summary>
+    /// <summary>The key prefix of branches of superior transactions (<see cref="SubordinateEntry"/>).</summary>
     public const string SubordinatePrefix = Prefix + "subordinate/";
 
     /// <summary>The separator between the id of a transaction and the suffix that identifies a branch.</summary>
@@ -41,9 +44,10 @@ public static class TransactionEntries
     public static bool IsBranch(string name) =>
         name.Length <= TransactionLimits.Branch && name.StartsWith(BranchPrefix, StringComparison.Ordinal);
 
-    /// <summary>What the names of all branches of a domain begin with.</summary>
+    /// <summary>Returns the common prefix of the names of all branches of a domain.</summary>
     public static string BranchPrefixOf(string domain) => $"{BranchPrefix}{domain}-";
 
+    /// <summary>Returns a transaction's unique name, made of its node, that node's incarnation and a number.</summary>
     internal static string NameOf(ProgramCall begun) =>
         string.Create(CultureInfo.InvariantCulture, $"{begun.Node.Index}.{begun.Life}.{begun.Number}");
 

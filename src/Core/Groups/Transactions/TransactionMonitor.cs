@@ -20,7 +20,7 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
 {
-    /// <summary>The most transactions of clients on one node. More are refused, and can be begun later.</summary>
+    /// <summary>The maximum number of transactions on one node. More are refused, and can be begun later.</summary>
     private const int MaxTransactions = 1000;
 
     internal static readonly Gauge OpenGauge = new("transactions", "transactions of programs here");
@@ -191,6 +191,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         effects.After(begin.Patience, new TransactionDue(number));
     }
 
+    /// <summary>Continues the work for which a command was submitted, as identified by the command's tag.</summary>
     private void OnDone(ComponentCommandDone done, Effects effects)
     {
         var (outcome, revision, _) = done.Result;

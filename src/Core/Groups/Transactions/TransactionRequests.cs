@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A client begins a transaction over several stores (paper 4.3.6), which lasts as long as this request. If the client
-/// dies before the transaction is decided, nothing is committed.
+/// A client's request to begin a transaction over several stores (paper 4.3.6). The transaction lasts as long as this
+/// request. If the client dies before the transaction is decided, nothing is committed.
 /// </summary>
 /// <param name="Patience">The timeout within which the transaction is decided, at most a day.</param>
 /// <param name="Text">A description that others can read.</param>
@@ -53,7 +53,7 @@ public sealed partial record RecoverBranches(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>Reports the state of a transaction, and what its client has to do.</summary>
+/// <summary>The node's answer to a transaction request: the outcome so far, and what the client has to do.</summary>
 /// <param name="Id">
 /// The prefix of the branches' names. The client appends a <see cref="TransactionEntries.Separator"/> and a suffix for
 /// each branch.
@@ -65,16 +65,16 @@ public sealed partial record TransactionTold(
     [Max(TransactionLimits.Branch)] string Id,
     [Max(TransactionLimits.Branches)] IReadOnlyList<BranchOrder> Orders) : ClientAnswer;
 
-/// <summary>What became of a transaction.</summary>
+/// <summary>The outcome of a transaction, or the reason why a request was refused.</summary>
 public enum TransactionOutcome
 {
-    /// <summary>It is not decided yet.</summary>
+    /// <summary>The transaction is not decided yet.</summary>
     Open,
 
     Committed,
     RolledBack,
 
-    /// <summary>It was not decided in time, and is rolled back.</summary>
+    /// <summary>The transaction was not decided in time, and is rolled back.</summary>
     TimedOut,
 
     /// <summary>
@@ -82,7 +82,7 @@ public enum TransactionOutcome
     /// </summary>
     Mixed,
 
-    /// <summary>It may be committed or rolled back, and all its branches will end in the same way.</summary>
+    /// <summary>The transaction may be committed or rolled back. All its branches will end in the same way.</summary>
     Unknown,
 
     /// <summary>
@@ -90,17 +90,17 @@ public enum TransactionOutcome
     /// </summary>
     Unavailable,
 
-    /// <summary>The request makes no sense at this point: nothing was done.</summary>
+    /// <summary>The request is malformed, or not allowed in the current phase. Nothing was done.</summary>
     Invalid,
 
-    /// <summary>All its branches are prepared, and wait for the decision of its superior.</summary>
+    /// <summary>All branches are prepared, and wait for the decision of the superior coordinator.</summary>
     Prepared,
 
-    /// <summary>It is rolled back, because the group that it names had no quorum.</summary>
+    /// <summary>The transaction is rolled back, because the voting group that it names had no quorum.</summary>
     NoGroupQuorum,
 }
 
-/// <summary>One branch of a transaction: what it does in one store.</summary>
+/// <summary>A client's report on one branch, which is the part of a transaction that runs in one store.</summary>
 /// <param name="Participant">The store, by the name that all clients give it.</param>
 /// <param name="Branch">The whole name of the branch.</param>
 [Wire]
@@ -112,16 +112,16 @@ public readonly partial record struct BranchReport(
 /// <summary>The state of a branch.</summary>
 public enum BranchState
 {
-    /// <summary>Its work is done, and can still be lost.</summary>
+    /// <summary>The client has finished its work in the branch, which is not yet prepared and can be lost.</summary>
     Worked,
 
-    /// <summary>The store can commit it or roll it back, whatever happens.</summary>
+    /// <summary>The store guarantees that it can either commit the branch or roll it back.</summary>
     Prepared,
 
-    /// <summary>It has changed nothing, and has ended.</summary>
+    /// <summary>The branch has changed nothing, and has ended.</summary>
     ReadOnly,
 
-    /// <summary>The store has rolled it back instead of preparing or committing it.</summary>
+    /// <summary>The store has rolled the branch back instead of preparing or committing it.</summary>
     Refused,
 
     /// <summary>The last instruction has been carried out.</summary>
@@ -136,19 +136,20 @@ public enum BranchState
     Unreachable,
 }
 
-/// <summary>What a client has to do with a branch.</summary>
+/// <summary>An instruction to a client to prepare, commit or roll back one branch.</summary>
 [Wire]
 public readonly partial record struct BranchOrder(
     [Max(TransactionLimits.Participant)] string Participant,
     [Max(TransactionLimits.Branch)] string Branch,
     BranchAction Action);
 
+/// <summary>The operation that a <see cref="BranchOrder"/> asks for.</summary>
 public enum BranchAction
 {
-    /// <summary>Make it so durable that it can be committed whatever happens.</summary>
+    /// <summary>Make the branch durable, so that it can be committed even after a crash.</summary>
     Prepare,
 
-    /// <summary>Commit what was prepared.</summary>
+    /// <summary>Commit the prepared branch.</summary>
     Commit,
 
     /// <summary>Commit in one phase, without preparing, because no other store is involved.</summary>
@@ -157,9 +158,10 @@ public enum BranchAction
     Rollback,
 }
 
-/// <summary>How much one transaction can consist of.</summary>
+/// <summary>The size limits of one transaction.</summary>
 public static class TransactionLimits
 {
+    /// <summary>The maximum number of branches in one transaction, report or answer.</summary>
     public const int Branches = 32;
 
     /// <summary>The longest name of a store, in bytes.</summary>

@@ -11,6 +11,8 @@ namespace Ocf.Groups;
 public sealed class TransactionalStore : IComponent
 {
     private readonly StoreTable _table = new();
+
+    // The highest protocol level that this node has seen.
     private int _level;
 
     public static ComponentKind Kind { get; } = new("store", "serialisable", Family: 20)
@@ -26,7 +28,7 @@ public sealed class TransactionalStore : IComponent
         Commands = [typeof(ReadStore), typeof(PrepareBranch), typeof(EndBranch), typeof(ListBranches)],
     };
 
-    /// <summary>How many branches are prepared.</summary>
+    /// <summary>The number of prepared branches.</summary>
     public int Prepared => _table.Prepared.Count;
 
     public void Step(in Input input, Effects effects)

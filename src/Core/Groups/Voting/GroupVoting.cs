@@ -20,6 +20,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private const string WrongLimit = "the limit of a phase is above zero, and at most one day";
 
+    /// <summary>The procedure that applies voting requests inside the replicated state.</summary>
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), Accepts);
 
@@ -140,6 +141,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     private static bool IsValidAction(VoterAct action) => AreVotesOf(action.Nodes, action.Votes)
         && (action.Proposal is null || Objection(new ProposeVote(Member: 0, action.Proposal)) is null);
 
+    /// <summary>Whether the list is empty (equal votes), or has a count of zero or more for each node.</summary>
     private static bool AreVotesOf(NodeSet nodes, IReadOnlyList<int> votes) =>
         votes.Count == 0 || (votes.Count == nodes.Count && votes.All(each => each >= 0));
 }

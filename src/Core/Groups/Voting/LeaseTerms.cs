@@ -10,7 +10,10 @@ namespace Ocf.Groups;
 /// </summary>
 public sealed class LeaseTerms(string election, TimeSpan length)
 {
-    /// <summary>Begins the last line of the held entry. A leader without that line never loses a lease.</summary>
+    /// <summary>
+    /// Precedes the lease's length in the last line of the lead entry. A leader whose entry lacks that line is never
+    /// deposed.
+    /// </summary>
     private const string Mark = "\nlease-ms=";
 
     // The revisions of the lead entry and the renewal entry as last read, and when they were first read.
@@ -23,12 +26,16 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// <summary>The key of the entry that the leader writes to renew its lease.</summary>
     public string RenewalKey { get; } = $"leases/{election}";
 
+    /// <summary>The interval at which the leader renews its lease.</summary>
     public TimeSpan BetweenRenewals => new(length.Ticks / 4);
 
     /// <summary>How often a candidate reads the two entries and calls <c>Look</c>.</summary>
     public TimeSpan BetweenLooks => new(length.Ticks / 8);
 
-    /// <summary>How long a leader may act after it has asked for a renewal. The rest allows for a slow clock.</summary>
+    /// <summary>
+    /// How long a leader may act after it has asked for a renewal: nine tenths of the lease. The last tenth allows for
+    /// a slow clock.
+    /// </summary>
     public TimeSpan Validity => new(length.Ticks / 10 * 9);
 
     /// <summary>
@@ -52,6 +59,9 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// Checks the leader's lease, after a candidate has read both entries. The revision of an absent entry is zero.
     /// </summary>
     /// <param name="leader">The value of the lead entry, which states the length of the leader's lease.</param>
+    /// <param name="lead">The revision of the lead entry.</param>
+    /// <param name="renewal">The revision of the renewal entry.</param>
+    /// <param name="now">The current time on the candidate's own clock.</param>
     /// <returns>The change that deposes the leader if its lease has expired; otherwise null.</returns>
     public LeaseChange? Look(string leader, ulong lead, ulong renewal, TimeSpan now)
     {
@@ -77,5 +87,5 @@ public sealed class LeaseTerms(string election, TimeSpan length)
         new(conditions, [new(LeadKey, null), new(RenewalKey, null)]);
 }
 
-/// <summary>What a client asks for with a <see cref="ChangeState"/>.</summary>
+/// <summary>The conditions and writes that a client sends in a <see cref="ChangeState"/> to change a lease.</summary>
 public sealed record LeaseChange(StateCondition[] Conditions, StateWrite[] Writes);

@@ -14,18 +14,18 @@ public sealed partial record VotersTold(
     ulong Last) : ClientAnswer;
 
 /// <summary>One voter of a group, as clients see it.</summary>
-/// <param name="Id">No other voter of any group has the same.</param>
-/// <param name="Text">What the voter says about itself.</param>
+/// <param name="Id">An id that is unique among the voters of all groups.</param>
+/// <param name="Text">The description that the voter gave when it joined.</param>
 [Wire]
 public readonly partial record struct Voter(
     ulong Id, [Max(255)] string Node, [Max(SessionLimits.Text)] string Text, int Weight);
 
-/// <summary>A phase begins, and the voter is to vote.</summary>
-/// <param name="Number">Grows with each proposal, so it can serve as a fencing token.</param>
-/// <param name="Phase">Counts from one.</param>
-/// <param name="Proposal">As the votes have amended it so far.</param>
+/// <summary>Tells a voter that a phase has begun, and asks for its vote.</summary>
+/// <param name="Number">The proposal's number. It grows with each proposal, so it can serve as a fencing token.</param>
+/// <param name="Phase">The number of the phase, starting at one.</param>
+/// <param name="Proposal">The proposal, as earlier ballots have amended it.</param>
 /// <param name="Votes">The votes of the previous phase.</param>
-/// <param name="Applicant">The client that the proposal is to admit; absent if that client has ended meanwhile.</param>
+/// <param name="Applicant">The client that the proposal is to admit; null if there is none, or it has ended.</param>
 [Wire(24, 20), Since(2)]
 public sealed partial record VoteAsked(
     ulong Number,
@@ -58,14 +58,15 @@ public sealed partial record VoteDecided(
 public readonly partial record struct CountedVote(
     Voter Voter, Vote Vote, VoteSource Source, [Max(SessionLimits.Text)] string Message);
 
-/// <summary>Where a vote has come from.</summary>
+/// <summary>Whether a counted vote was cast by its voter, or is the default vote.</summary>
 public enum VoteSource
 {
+    /// <summary>The voter has cast the vote itself.</summary>
     Cast,
 
-    /// <summary>It is the default vote, because the voter did not vote within the limit.</summary>
+    /// <summary>The default vote was used, because the voter did not vote within the time limit.</summary>
     Tardy,
 
-    /// <summary>It is the default vote, because the voter has left, died or lost its node.</summary>
+    /// <summary>The default vote was used, because the voter has left, died or lost its node.</summary>
     Lost,
 }

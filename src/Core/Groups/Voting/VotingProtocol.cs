@@ -4,9 +4,10 @@ using VoterSession = Ocf.Groups.Session<Ocf.Groups.VoterEntry>;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules of one voting group (paper 4.3.4), after the n-phase protocols of IBM's RSCT Group Services. One proposal
-/// is under way at a time. Its voters are fixed when it is made, and a phase ends when each of them has voted, is tardy
-/// or is lost. Applicants wait in their order, and come before any other proposal.
+/// The state machine of one voting group (paper 4.3.4), modelled on the n-phase protocols of IBM's RSCT Group Services.
+/// It runs inside the replicated state, for <see cref="GroupVoting"/>. One proposal is under way at a time. Its voters
+/// are fixed when it is made, and a phase ends when each of them has voted, has missed the time limit (is tardy) or is
+/// lost. Clients that apply to become voters wait in order of arrival, and come before any other proposal.
 /// </summary>
 internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<VotingHead, VoterEntry>(state, key)
 {
@@ -88,6 +89,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         member.Data = member.Data with { IsTardy = true };
     }
 
+    /// <summary>
+    /// Advances the group after a change: counts the finished phases, removes the clients that have left, and starts
+    /// the vote on the next applicant.
+    /// </summary>
     protected override void Settle()
     {
         while (Head.Proposal is { } proposal && !Electorate.Any(IsAwaited)) Tally(proposal);
@@ -114,6 +119,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
 
+    /// <summary>Starts the vote on an applicant, or admits it at once if the group has no voters.</summary>
     private void Consider(VoterSession applicant)
     {
         Invariant.That(applicant is { IsOpen: true, Data.Admission: not null } && Voters.All(voter => voter.IsOpen));
@@ -147,6 +153,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         if (Head.Proposal is null && Quorum?.CountingBy(act.Nodes, act.Votes) is { } next && next != Quorum)
             State.Put(_ruleKey, "", next.Pack());
         var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
+
+        // A proposal that is put to the vote needs at least one voter.
         var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
         if (Head.Proposal is not null)
         {
@@ -217,9 +225,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         CountedVote[] votes =
         [
             .. from voter in Electorate
-               let source = voter.Data.Vote is not null ? VoteSource.Cast
-                   : voter.Data.IsTardy ? VoteSource.Tardy
-                   : VoteSource.Lost
+               let source = GetVoteSource(voter)
                select new CountedVote(ToVoter(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
         ];
         var all = votes.Sum(vote => vote.Voter.Weight);
@@ -235,6 +241,13 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         else Decide(proposal, votes, isEnough);
     }
 
+    private static VoteSource GetVoteSource(VoterSession voter)
+    {
+        if (voter.Data.Vote is not null) return VoteSource.Cast;
+        return voter.Data.IsTardy ? VoteSource.Tardy : VoteSource.Lost;
+    }
+
+    /// <summary>Announces the result, and carries out the admission or expulsion that the proposal asks for.</summary>
     private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
     {
         Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));

@@ -15,12 +15,15 @@ namespace Ocf.Groups;
 /// <param name="Last">
 /// For dynamic voting, the nodes that last had quorum; empty until the group first has quorum.
 /// </param>
-/// <param name="HasAllNodes">The group names no voters, so they are the members as of the last proposal.</param>
+/// <param name="HasAllNodes">
+/// The group names no nodes, so <c>Voters</c> are the cluster's members as of the last proposal.
+/// </param>
 [Wire]
 public sealed partial record VotingQuorum(
     GroupQuorumRule Rule, NodeSet Voters, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, QuorumSets? Own,
     NodeSet Last = default, bool HasAllNodes = false)
 {
+    /// <summary>Creates the stored form of a group's quorum rule.</summary>
     /// <returns>Null for a rule that asks for no more than the quorum of the cluster.</returns>
     internal static VotingQuorum? Of(GroupRules rules, ClusterConfiguration configuration)
     {
@@ -30,7 +33,10 @@ public sealed partial record VotingQuorum(
         return new VotingQuorum(rules.Quorum, voters, Votes: [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
     }
 
-    /// <summary>Whether the rule that a joining client names is the same as this one.</summary>
+    /// <summary>
+    /// Whether the rule that a joining client names is the same as this one, apart from the parts that change while the
+    /// group exists.
+    /// </summary>
     internal bool IsMeantBy(VotingQuorum named) =>
         named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = named.Votes, Last = default };
 

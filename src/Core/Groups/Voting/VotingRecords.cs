@@ -2,10 +2,12 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What the replicated state keeps of a voting group.</summary>
+/// <summary>The group-wide state of a voting group, as stored in the replicated state.</summary>
+/// <param name="State">The group's state value, as last approved.</param>
 /// <param name="Last">The number of the proposal that was decided last.</param>
-/// <param name="Proposal">The one under way, as amended so far; absent if there is none.</param>
-/// <param name="Number">The revision at which it was proposed.</param>
+/// <param name="Proposal">The proposal under way, as amended so far; null if there is none.</param>
+/// <param name="Number">The number of that proposal, which is the revision at which it was made.</param>
+/// <param name="Phase">The current phase, starting at one; zero if no vote is under way.</param>
 /// <param name="Proposer">The request that waits for the result.</param>
 [Wire]
 public sealed partial record VotingHead(
@@ -16,8 +18,8 @@ public sealed partial record VotingHead(
     int Phase = 0,
     ProgramCall Proposer = default);
 
-/// <summary>What the replicated state keeps of a voter or subscriber.</summary>
-/// <param name="Vote">Its vote in this phase; absent if it has cast none.</param>
+/// <summary>The state of one voter or subscriber, as stored in the replicated state.</summary>
+/// <param name="Vote">The voter's vote in the current phase; null if it has cast none.</param>
 /// <param name="IsTardy">The voter has missed the time limit of this phase.</param>
 /// <param name="Quorum">The quorum rule that the client names. It is set only in the request to join.</param>
 /// <param name="Admission">
@@ -37,8 +39,8 @@ public sealed partial record VoterEntry(
 
 /// <summary>A member's action as recorded in the log: either a proposal or a ballot.</summary>
 /// <param name="Votes">
-/// With a proposal: the votes of all members of the cluster, unless they are equal. They may change while a group
-/// lives, and a procedure must not read the configuration.
+/// With a proposal: the votes of all members of the cluster; empty if they are equal. They travel in the log because
+/// they may change while a group exists, and a procedure of the replicated state must not read the configuration.
 /// </param>
 /// <param name="Nodes">With a proposal: the members of the cluster.</param>
 [Wire]

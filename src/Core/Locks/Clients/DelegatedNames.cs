@@ -4,8 +4,8 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// The lock names that their masters have delegated to this node (paper 4.5), because only its clients have used them.
-/// This node grants their locks itself. A name stays delegated even while no client holds a lock on it, so the next
-/// lock costs no message.
+/// A master is the member that normally grants the locks on a name; for a delegated name, this node grants them itself.
+/// A name stays delegated even while no client holds a lock on it, so the next lock costs no message.
 /// </summary>
 internal sealed class DelegatedNames
 {
@@ -55,6 +55,7 @@ internal sealed class DelegatedNames
     /// <summary>Whether the name is still delegated, by the grant with this token.</summary>
     public bool IsInForce(string name, ulong token) => _byName.TryGetValue(name, out var at) && at.Value.Token == token;
 
+    /// <summary>Ends the delegation of a name.</summary>
     /// <returns>The token of the delegation.</returns>
     public ulong Remove(string name)
     {

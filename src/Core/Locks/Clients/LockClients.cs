@@ -16,6 +16,7 @@ namespace Ocf.Locks;
 internal sealed class LockClients(
     OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
 {
+    // A negative timeout means that a request waits without a limit.
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
     /// <summary>This node has begun to leave the cluster.</summary>
@@ -40,7 +41,7 @@ internal sealed class LockClients(
         else effects.Answer(request.Call, response);
     }
 
-    /// <summary>A client wants no more answers, or has died.</summary>
+    /// <summary>Handles the end of a call, which closes its lock or withdraws its pending conversion.</summary>
     public void End(CallEnded ended, Effects effects)
     {
         if (locks.Find(ended.Call) is not { } own) return;

@@ -47,7 +47,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         /// <summary>The approximate size of a lock in bytes, without its texts.</summary>
         private const int Overhead = 24;
 
-        // Items are numbered with the locks first, and the values after them.
+        // The number of items that have been sent. Items are numbered with the locks first, and the values after them.
         private int _sent;
 
         public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _sent - locks.Length));

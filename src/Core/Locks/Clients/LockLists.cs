@@ -10,7 +10,8 @@ namespace Ocf.Locks;
 internal sealed class LockLists
 {
     /// <summary>
-    /// Only this many of the oldest queries are sent to the members, because a link that overflows ends the view.
+    /// The size of the window: only this many of the oldest queries are sent to the members at a time, because a link
+    /// that overflows ends the view.
     /// </summary>
     private const int Window = 16;
 
@@ -18,6 +19,7 @@ internal sealed class LockLists
     private View? _view;
     private ulong _last;
 
+    /// <summary>Opens a query for a client's request, and sends it to the members if the window has room.</summary>
     public void Begin(ListLocks asked, Effects effects)
     {
         _last++;
@@ -51,6 +53,7 @@ internal sealed class LockLists
         _open.Clear();
     }
 
+    /// <summary>Drops the query of a call that has ended, or marks it as withdrawn if it was already sent.</summary>
     public void End(ClientCall call)
     {
         foreach (var (number, question) in _open)
@@ -62,6 +65,7 @@ internal sealed class LockLists
         }
     }
 
+    /// <summary>Records one member's locks, and answers the client once all members have reported.</summary>
     /// <param name="awaited">The nodes that must be known to be off before a lock is granted.</param>
     public void OnAnswer(NodeId from, LockListTold response, IReadOnlyList<string> awaited, Effects effects)
     {
@@ -85,6 +89,7 @@ internal sealed class LockLists
 
     private static bool IsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
 
+    /// <summary>One client's request to list locks, with the members' answers so far.</summary>
     private sealed class Question(ulong number, ListLocks asked)
     {
         private readonly List<LockSeen> _found = [];
@@ -114,6 +119,7 @@ internal sealed class LockLists
 
         public bool Awaits(NodeId node) => _missing.Contains(node);
 
+        /// <summary>Records one member's answer.</summary>
         /// <returns>True if all members have answered.</returns>
         public bool Add(NodeId from, IReadOnlyList<LockSeen> locks)
         {

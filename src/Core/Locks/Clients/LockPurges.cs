@@ -4,7 +4,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>Makes the members release orphan locks at a client's request (paper 4.5).</summary>
+/// <summary>
+/// Makes the members release orphan locks at a client's request (paper 4.5). An orphan is a persistent lock that has
+/// outlived its client.
+/// </summary>
 internal sealed class LockPurges(
     OwnLocks locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
 {
@@ -65,9 +68,11 @@ internal sealed class LockPurges(
         releases.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
     }
 
+    /// <summary>Whether an open purge still waits for this member's answer.</summary>
     public bool Expects(NodeId from, PurgeDone done) =>
         _open.Exists(purge => purge.Number == done.Number && purge.Missing.Contains(from));
 
+    /// <summary>Records one member's answer, and answers the client once all members have replied.</summary>
     public void OnDone(NodeId from, PurgeDone done, Effects effects)
     {
         var purge = _open.Find(each => each.Number == done.Number);
