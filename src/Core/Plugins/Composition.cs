@@ -109,6 +109,8 @@ public static class Composition
         for (var i = 0; i < stack.Kinds.Length; i++)
         {
             var kind = stack.Kinds[i];
+
+            // A replacement must implement the interface of the built-in kind in its role.
             if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } needed
                 && !needed.IsInstanceOfType(stack.Components[i]))
                 throw new CompositionFault($"'{kind}' does not implement {needed}, as every '{kind.Role}' must");
@@ -148,7 +150,7 @@ public static class Composition
     public static Routes RoutesOf(ClusterConfiguration configuration) =>
         KnownRoutes.GetValue(configuration, configuration => RoutesBetween(For(configuration)));
 
-    /// <summary>The components of one incarnation of a node.</summary>
+    /// <summary>Creates the components of one incarnation of a node.</summary>
     public static Stack Build(
         ClusterConfiguration configuration,
         NodeId self,

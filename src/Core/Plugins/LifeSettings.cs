@@ -17,13 +17,17 @@ public static class LifeSettings
     public static IReadOnlyList<string> Between(ClusterConfiguration now, ClusterConfiguration next) =>
         AtLevel(now, next, FeatureLevel.ChangesInView);
 
+    /// <summary>
+    /// Returns the paths of the settings that differ and need a restart, in a cluster at the given protocol level.
+    /// </summary>
     internal static IReadOnlyList<string> AtLevel(ClusterConfiguration now, ClusterConfiguration next, int level)
     {
         // An earlier release restarts for more settings, and a plug-in may rely on that.
         var paths = AtLevelTwo(now, next);
-        return level < FeatureLevel.ChangesInView || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next)
-            ? paths
-            : [.. paths.Where(path => !IsLive(path, now, next) && !IsLive(path, next, now))];
+        var usesStrictRules =
+            level < FeatureLevel.ChangesInView || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next);
+        if (usesStrictRules) return paths;
+        return [.. paths.Where(path => !IsLive(path, now, next) && !IsLive(path, next, now))];
     }
 
     /// <summary>
@@ -35,15 +39,19 @@ public static class LifeSettings
         var staying = one.AllNodes & other.AllNodes;
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
             return staying.Select(node => one.WatchdogOf(node)?.Id == other.WatchdogOf(node)?.Id).All(same => same);
-        return path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]
-            || (one.AllNodes - staying).Select(one.NameOf).Any(name => path == $"nodes.{name}.remote")
-            || one.Fencing.Any(device => device.Owns(path) && IsLiveIn(device));
+        if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
+        var addedOrRemoved = one.AllNodes - staying;
+        if (addedOrRemoved.Select(one.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
+        return one.Fencing.Any(device => device.Owns(path) && IsLiveIn(device));
 
+        // The device must keep its targets among the remaining nodes. If it has any, only its list of targets and its
+        // delay may change.
         bool IsLiveIn(FencingDevice device)
         {
             var theirs = other.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
-            return (device.Targets & staying) == (theirs & staying) && (!theirs.Overlaps(staying)
-                || path[$"fencing.{device.Id}.".Length..].Split('.') is ["targets"] or ["delay", ..]);
+            if ((device.Targets & staying) != (theirs & staying)) return false;
+            if (!theirs.Overlaps(staying)) return true;
+            return path[$"fencing.{device.Id}.".Length..].Split('.') is ["targets"] or ["delay", ..];
         }
     }
 
@@ -57,6 +65,7 @@ public static class LifeSettings
     private static bool HasPlugin(ClusterConfiguration cluster) =>
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
 
+    /// <summary>Whether a node gets another number, or its number passes to another node.</summary>
     private static bool Renumbers(ClusterConfiguration one, ClusterConfiguration other) =>
         one.Names.Any(name => one.FindNode(name) is { } node && other.FindNode(name) != node
             && (other.AllNodes.Contains(node) || other.FindNode(name) is not null));

@@ -14,6 +14,7 @@ namespace Ocf.Plugins;
 /// <param name="tell">Gives the node a command before its next step.</param>
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
+    // The removed nodes that the membership was last asked to exclude from its views.
     private NodeSet _dismissed;
 
     private View? View => stack.Context.IsRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
@@ -28,7 +29,9 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
-        var dismissed = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs) ? removed : NodeSet.Empty;
+        var isRemovalSafe = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs);
+        var dismissed = isRemovalSafe ? removed : NodeSet.Empty;
+
         // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
         if (dismissed != _dismissed && !stack.Context.IsRemote)
         {

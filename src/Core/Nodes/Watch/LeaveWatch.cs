@@ -17,6 +17,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 {
     private const int MaxWarnings = 10;
 
+    // The timeout of a step is the command's timeout divided by one of these.
+    private const int ValidateTimeoutDivisor = 10;
+    private const int StartTimeoutDivisor = 2;
+
     internal static readonly FindingKind AsksClient = new(
         "leave-asks-client", "asks {client} whether it may leave", "wait for the reply, or end that client");
 
@@ -46,6 +50,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     // The last message of each kind from each peer that has installed a view before this node.
     private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _early;
+
+    // Forwards the leave steps of other members; null until a local client asks for them.
     private PeerLeaves? _others;
     private View? _view;
     private LeaveStepTold _current = new(LeaveStep.Staying, Number: 0);
@@ -125,6 +131,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void OnStepFinished(FinishLeaveStep finish, Effects effects)
     {
         var call = finish.Call with { Number = finish.Watch };
+
+        // An empty node name means that the step is one of this node's own leave.
         if (finish.Node == "") Finish((node.Self, call), finish.Number, finish.Veto, effects);
         else _others?.OnFinished(call, finish, effects);
         effects.Answer(finish.Call, _current, isLast: true);
@@ -144,7 +152,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
         // Without quorum a node may be powered off soon, unless it has left by then.
         _lacksQuorum = decided.IsLost;
-        if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide(veto: "", effects);
+        var awaitsClientWork = _timeout is not null && _current.Step == LeaveStep.Start;
+        if (_lacksQuorum && awaitsClientWork) Decide(veto: "", effects);
     }
 
     private void OnProposed(LeaveProposed proposed, Effects effects)
@@ -158,6 +167,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         else if (isShorter) Supervise(effects);
     }
 
+    /// <summary>
+    /// Drops the watchers of departed members, resends the current step to the remaining ones, and replays the
+    /// messages that arrived before this view.
+    /// </summary>
     private void OnView(View next, Effects effects)
     {
         Invariant.That(_view is null || next.Id.CompareTo(_view.Id) > 0);
@@ -178,6 +191,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         foreach (var ((from, _), (view, message)) in early ?? []) Receive(from, view, message, effects);
     }
 
+    /// <summary>
+    /// Handles a peer's message for the current view. One for a later view is buffered, and one for an earlier view is
+    /// dropped.
+    /// </summary>
     private void Receive(NodeId from, ViewId view, Message message, Effects effects)
     {
         Invariant.That(from != node.Self);
@@ -218,6 +235,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(!_awaited.Contains(watcher));
     }
 
+    /// <summary>
+    /// Records that a watcher has finished the step with the given number. A non-empty veto aborts the leave, but only
+    /// in the step <c>Validate</c>.
+    /// </summary>
     private void Finish(Watcher watcher, ulong number, string veto, Effects effects)
     {
         if (number != _current.Number || !_awaited.Remove(watcher)) return;
@@ -247,7 +268,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void Supervise(Effects effects)
     {
         Invariant.That(_timeout is not null);
-        var ticks = _timeout.GetValueOrDefault().Ticks / (_current.Step == LeaveStep.Validate ? 10 : 2);
+        var divisor = _current.Step == LeaveStep.Validate ? ValidateTimeoutDivisor : StartTimeoutDivisor;
+        var ticks = _timeout.GetValueOrDefault().Ticks / divisor;
         effects.After(new TimeSpan(Math.Min(ticks, LongestStep.Ticks)), new LeaveStepOverdue(_current.Number));
     }
 
@@ -259,6 +281,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         else Decide(veto: "", effects);
     }
 
+    /// <summary>Ends the consultation. An empty veto lets the node leave.</summary>
     private void Decide(string veto, Effects effects)
     {
         Invariant.That((veto == "") == (_current.Step == LeaveStep.Start));
@@ -267,6 +290,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         effects.Raise(new LeaveDecided(veto));
     }
 
+    /// <summary>Makes the given step the current one, and sends it to all watchers.</summary>
     private void Send(LeaveStep step, Effects effects)
     {
         Invariant.That(_current.Step != LeaveStep.Completed);

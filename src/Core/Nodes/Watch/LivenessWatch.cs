@@ -20,13 +20,18 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     };
 
     private readonly SortedSet<ClientCall> _watchers = [];
+
+    // The latest assessment of each peer, by node index; null until the peer has been assessed.
     private PeerEvidence?[] _last = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
 
     public IEnumerable<StatusValue> Status =>
         from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
 
+    /// <summary>
+    /// The latest assessment of each peer that is still configured. The index is compared too, because a node that was
+    /// removed and added again has the same name and another number.
+    /// </summary>
     internal IEnumerable<PeerEvidence> Peers =>
-        // A node that was removed and added again has another number, so the name alone does not identify it.
         _last.Where((peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
             .OfType<PeerEvidence>();
 

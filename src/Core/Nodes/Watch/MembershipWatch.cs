@@ -28,7 +28,11 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     private readonly SortedSet<ClientCall> _watchers = [];
     private readonly Authority _authority = new(configuration);
+
+    // The answer that the watchers last received.
     private MembershipTold _current = new(configuration.NameOf(self), View: 0, IsQuorate: false, Members: []);
+
+    // Null before the first view, and after this node has left.
     private QuorumDecided? _decided;
     private bool _hasLeft;
 
@@ -104,10 +108,18 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
         foreach (var watcher in _watchers) effects.Answer(watcher, response, isLast: false);
     }
 
+    /// <summary>
+    /// Returns the members of a view. An unchanged view reuses the previous list, because the answers compare their
+    /// lists by reference.
+    /// </summary>
     private IReadOnlyList<MemberTold> MembersOf(View view)
     {
         Invariant.That(configuration.MemberNodes.Contains(view.Nodes));
         if (view.Id.Packed == _current.View) return _current.Members;
-        return [.. view.Members.Select(it => new MemberTold(configuration.NameOf(it.Node), it.Incarnation, it.Born))];
+        return
+        [
+            .. view.Members.Select(
+                member => new MemberTold(configuration.NameOf(member.Node), member.Incarnation, member.Born)),
+        ];
     }
 }

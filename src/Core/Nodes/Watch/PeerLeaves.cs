@@ -9,13 +9,17 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class PeerLeaves(ComponentContext node, View? view)
 {
+    // A client's reply is reported to the peer only once fewer than this many replies are outstanding.
     private const int ReportedReplies = 10;
 
     // The names of the clients.
     private readonly SortedDictionary<ClientCall, string> _clients = [];
+
+    // The leave step that each peer is currently in.
     private readonly SortedDictionary<NodeId, OpenStep> _open = [];
     private ulong _lastNumber;
 
+    /// <summary>The other members; none if the view's protocol level does not support leave watches.</summary>
     private NodeSet Peers => view is { Level: >= FeatureLevel.LeaveWatches } && view.Contains(node.Self)
         ? view.Nodes - node.Self
         : NodeSet.Empty;
@@ -46,6 +50,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         Invariant.That(_open.Values.All(step => step.Awaited.Count <= _clients.Count));
     }
 
+    /// <summary>Handles a local client's reply to a peer's step. The first veto is passed on at once.</summary>
     public void OnFinished(ClientCall watch, FinishLeaveStep finish, Effects effects)
     {
         Invariant.That(finish.Node != "");
@@ -62,6 +67,10 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         }
     }
 
+    /// <summary>
+    /// Handles a peer's new step. Unless that is <c>Start</c>, the clients first learn that the peer's previous step
+    /// was aborted.
+    /// </summary>
     public void OnProgress(NodeId from, LeaveProgress progress, Effects effects)
     {
         Invariant.That(progress.View == view?.Id);
@@ -76,6 +85,9 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         Report(NodeSet.Of(from), effects);
     }
 
+    /// <summary>
+    /// Ends the steps of departed peers. A leave counts as completed only if it had reached <c>Start</c>.
+    /// </summary>
     /// <param name="gone">The members of the last view whose incarnations are not in the next.</param>
     public void OnView(View next, NodeSet gone, Effects effects)
     {
@@ -109,6 +121,9 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         return response;
     }
 
+    /// <summary>
+    /// Sends each peer the clients' combined reply: a veto, that all have finished, or the name of a pending client.
+    /// </summary>
     private void Report(NodeSet peers, Effects effects)
     {
         foreach (var peer in peers)
@@ -127,6 +142,9 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     }
 
     /// <summary>A peer's current leave step, with the local clients that have yet to finish it.</summary>
+    /// <param name="Notification">What the local clients were sent. It has this node's own step number.</param>
+    /// <param name="NumberAtPeer">The peer's number for the same step.</param>
+    /// <param name="Awaited">The clients that have not replied yet.</param>
     private sealed record OpenStep(LeaveStepTold Notification, ulong NumberAtPeer, SortedSet<ClientCall> Awaited)
     {
         public (string Program, string Why)? Veto { get; set; }

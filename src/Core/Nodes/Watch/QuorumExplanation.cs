@@ -16,6 +16,10 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
 
     private bool IsQuorate => decided?.Quorate == true;
 
+    /// <summary>
+    /// Whether the members are still storing new quorum rules: no target is chosen yet, or an electorate other than
+    /// the reachable target is in force.
+    /// </summary>
     private bool IsChanging => IsQuorate && _builtIn?.Quorum is { } quorum
         && (quorum.Target is null || (quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next)));
 
@@ -27,6 +31,7 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
         _builtIn?.Quorum?.InForce.MinBy(each => each.Decide(_members, _cluster).Outcome)
         ?? Electorate.PlainOf(_cluster);
 
+    /// <summary>The name of the rule or plug-in that made the last decision.</summary>
     private string Rule => _builtIn switch
     {
         null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name,
@@ -63,18 +68,19 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
     /// </summary>
     private static string Truncated(string text) => text[..Math.Min(text.Length, QuorumReport.MaxTextBytes / 3)];
 
+    /// <summary>Describes the arbiter or quorum disk; null if none is configured.</summary>
     private WitnessReport? Witness()
     {
         if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
         var device = _cluster.Quorum.Device;
         var disk = _cluster.Quorum.Disk;
         var isEnrolled = _builtIn?.Quorum?.InForce.All(each => link.Serves(each.Identity)) == true;
-        return new WitnessReport(
-            disk is not null, Truncated(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? [])),
-            link.IsReached, isEnrolled,
-            Truncated(string.Join("; ", link.Findings.Select(each => each.Text))));
+        var name = Truncated(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? []));
+        var fault = Truncated(string.Join("; ", link.Findings.Select(each => each.Text)));
+        return new WitnessReport(IsDisk: disk is not null, name, link.IsReached, isEnrolled, fault);
     }
 
+    /// <summary>Predicts whether the remaining members would keep quorum if the given nodes were lost.</summary>
     private LossEffect EffectOf(NodeSet lost, WitnessReport? witness)
     {
         var rest = _members - lost;
@@ -91,11 +97,14 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
         };
     }
 
+    /// <summary>
+    /// Returns the warnings of the quorum component and of the witness. A missing quorum always gets an explanation.
+    /// </summary>
     private IEnumerable<string> Warnings()
     {
         var own = stack.StatusOf(NodeQuorum.Majority.Role)?.Warnings ?? [];
-        return (IsQuorate || own.Count > 0 ? own : [Shortfall()])
-            .Concat(stack.StatusOf(WitnessClient.Kind.Role)?.Warnings ?? []);
+        if (!IsQuorate && own.Count == 0) own = [Shortfall()];
+        return own.Concat(stack.StatusOf(WitnessClient.Kind.Role)?.Warnings ?? []);
     }
 
     private string Shortfall()
@@ -105,8 +114,8 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
         if (_builtIn.Ruling?.Rule == DecidingRule.Witness)
             return $"lacks the vote of the {(_cluster.Quorum.Disk is null ? "arbiter" : "quorum disk")}";
         var unit = Deciding.Zones.Count > 0 ? "zones" : "votes";
-        return (Deciding.Weigh(_members) == 0 ? $"has half of the {unit}, and no tie-breaker"
-                : $"lacks a majority of the {unit}")
-            + "; start or reconnect the absent nodes, or go on without them by 'ocf cluster recover'";
+        var isTie = Deciding.Weigh(_members) == 0;
+        var reason = isTie ? $"has half of the {unit}, and no tie-breaker" : $"lacks a majority of the {unit}";
+        return reason + "; start or reconnect the absent nodes, or go on without them by 'ocf cluster recover'";
     }
 }

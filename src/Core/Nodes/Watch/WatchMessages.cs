@@ -8,7 +8,7 @@ namespace Ocf.Nodes;
 [Wire(9, 0), Since(2)]
 public sealed partial record WatchMembership : ClientRequest;
 
-/// <summary>The membership as one node knows it.</summary>
+/// <summary>The answer to <see cref="WatchMembership"/>: the membership as one node knows it.</summary>
 /// <param name="Node">The name of that node.</param>
 /// <param name="View">
 /// The number of the view. It increases with every view, and is zero before the first. Two nodes that report the same
@@ -23,7 +23,7 @@ public sealed partial record MembershipTold(
     bool IsQuorate,
     [Max(NodeSet.Capacity)] IReadOnlyList<MemberTold> Members) : ClientAnswer;
 
-/// <summary>One incarnation of a node as a member.</summary>
+/// <summary>One entry of <see cref="MembershipTold.Members"/>: an incarnation of a node that is a member.</summary>
 /// <param name="Incarnation">Grows with every start of the node.</param>
 /// <param name="Born">The epoch in which it joined.</param>
 [Wire]

@@ -28,6 +28,8 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
 
     // The calls that are neither answered nor superseded by the answer to a later one. Each call gets a reply.
     private readonly List<long> _calls = [];
+
+    // The arbiter's latest verdict; null before the first, and after a failed call.
     private VoteVerdict? _verdict;
     private string _fault = "";
 
@@ -39,7 +41,10 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
 
     public bool IsDegraded => false;
 
-    public IEnumerable<Finding> Findings => _fault != "" ? [Unreachable.Of(Name, _fault)] : _verdict switch
+    public IEnumerable<Finding> Findings => _fault != "" ? [Unreachable.Of(Name, _fault)] : CloneFindings;
+
+    /// <summary>Warnings about clones, and about other clusters of this name, that use the same arbiter.</summary>
+    private IEnumerable<Finding> CloneFindings => _verdict switch
     {
         { Outcome: VoteOutcome.Copy } => [TakenForClone.Of(Name)],
         { Namesakes: Namesakes.Copy } => [SharedWithClone.Of(Name)],
@@ -51,10 +56,15 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
 
     public void Poll(Instant now, VotePoll poll, Effects effects)
     {
-        // An arbiter of release 0.2.0 shuts the original cluster out as soon as a restored one reports quorum.
-        if (_verdict is null or { Namesakes: Namesakes.Unknown }
-            && poll.Report is { State: PartitionState.Quorate, Generation: not 0, Provenance.Parent: null })
+        // An arbiter of release 0.2.0 shuts the original cluster out as soon as a restored one reports quorum. So a
+        // restored cluster (a later generation without a parent) hides its quorum from an arbiter that may be that old.
+        var mayBeOldArbiter = _verdict is null or { Namesakes: Namesakes.Unknown };
+        var isRestoredAndQuorate =
+            poll.Report is { State: PartitionState.Quorate, Generation: not 0, Provenance.Parent: null };
+        if (mayBeOldArbiter && isRestoredAndQuorate)
             poll = poll with { Report = poll.Report with { State = PartitionState.Inquorate } };
+
+        // Echo the last verdict, which proves to the arbiter that this poll was sent after it.
         poll = poll with
         {
             Rival = _verdict?.Rival ?? 0, WasSuperseded = _verdict?.Outcome == VoteOutcome.OlderGeneration,

@@ -11,7 +11,7 @@ internal enum Tenant
     /// <summary>This node's sector is unused or was written by this process, so the node may write it.</summary>
     Own,
 
-    /// <summary>Another process still writes the node's sector, so this one is a clone.</summary>
+    /// <summary>Another process, the original, still writes this node's sector, so this process is a clone.</summary>
     Original,
 
     /// <summary>Another cluster or generation has written the disk.</summary>
@@ -26,6 +26,7 @@ internal enum Tenant
 /// </summary>
 internal sealed class DiskTenancy(NodeId self)
 {
+    // The sectors of the previous read, by node index; null before the first.
     private QuorumSector?[]? _last;
 
     // When this node's sector last changed, when any sector did, and when a foreign tenant was last active.
@@ -38,6 +39,7 @@ internal sealed class DiskTenancy(NodeId self)
     /// <summary>The foreign tenant has long had neither quorum nor a claim, and is taken to be gone.</summary>
     public bool IsAbandoned { get; private set; }
 
+    /// <summary>Updates the tenant from a new read. A sector has changed if its beat (write counter) has.</summary>
     public void OnRead(Instant now, QuorumSector?[] sectors, VotePoll poll)
     {
         if (_last is null)
@@ -56,11 +58,18 @@ internal sealed class DiskTenancy(NodeId self)
 
         var foreign = ForeignAmong([.. sectors.OfType<QuorumSector>()], poll.Report);
         IsAbandoned = foreign.Length > 0 && HasFallenSilent(now, foreign, changed, poll);
-        Tenant = foreign.Length > 0 ? Tenant.Foreign
-            : own is null || own.Report.Provenance?.Process == poll.Report.Provenance?.Process ? Tenant.Own
-            : isOwnChanged || (Tenant == Tenant.Original && IsStillCopy(now, changed, poll)) ? Tenant.Original
-            : now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs) ? Tenant.Own
-            : Tenant.Unsure;
+        Tenant = foreign.Length > 0 ? Tenant.Foreign : ClassifyOwnSector(now, own, isOwnChanged, changed, poll);
+    }
+
+    /// <summary>Decides who uses this node's sector, on a disk that no other cluster has written.</summary>
+    private Tenant ClassifyOwnSector(
+        Instant now, QuorumSector? own, bool isOwnChanged, QuorumSector[] changed, VotePoll poll)
+    {
+        if (own is null || own.Report.Provenance?.Process == poll.Report.Provenance?.Process) return Tenant.Own;
+
+        // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone.
+        if (isOwnChanged || (Tenant == Tenant.Original && IsStillCopy(now, changed, poll))) return Tenant.Original;
+        return now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs) ? Tenant.Own : Tenant.Unsure;
     }
 
     /// <summary>
@@ -73,9 +82,12 @@ internal sealed class DiskTenancy(NodeId self)
         var isInUse = sectors.Any(IsOwn);
         return
         [
-            .. sectors.Where(each => each.Register.Ledger.Generation > own.Generation
-                || !(IsOwn(each) || (isInUse && each.Report.Cluster == 0 && each.Report.Generation < own.Generation))),
+            .. sectors.Where(each =>
+                each.Register.Ledger.Generation > own.Generation || !(IsOwn(each) || IsLeftByOldRecovery(each))),
         ];
+
+        bool IsLeftByOldRecovery(QuorumSector sector) =>
+            isInUse && sector.Report.Cluster == 0 && sector.Report.Generation < own.Generation;
 
         bool IsOwn(QuorumSector sector) =>
             own.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true }
@@ -90,13 +102,15 @@ internal sealed class DiskTenancy(NodeId self)
     private bool HasFallenSilent(Instant now, QuorumSector[] foreign, QuorumSector[] changed, VotePoll poll)
     {
         var own = poll.Report;
+
+        // Whether all foreign sectors belong to the generation from which this cluster was recovered.
         var isParent = own.Provenance is { Parent: { } parent } from
             && foreign.All(each => each.Report.IsOf(parent, from.Cluster, from.IsOriginal));
         var isUsed = changed.Any(each => foreign.Contains(each)
             && (each.Report.State != PartitionState.Inquorate || (each.Report.Claim is not null && !isParent)));
         if (isUsed || Tenant != Tenant.Foreign) _foreignUsedAt = now;
 
-        // The members take turns, so that the disk is erased once.
+        // Wait two leases, and one more for each member with a lower index, so that only one member erases the disk.
         var leases = 2L + (own.Members & NodeSet.FirstNodes(self.Index)).Count;
         var waitMs = leases * poll.Terms.LeaseMs + (isParent ? 0 : poll.Terms.TimeoutMs);
         return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);

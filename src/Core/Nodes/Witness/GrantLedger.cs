@@ -44,6 +44,8 @@ internal sealed partial record GrantLedger(
         if (claim.Identity != identity) return verdict with { Outcome = VoteOutcome.NotEnrolled };
         if (HasGranted(report)) return verdict;
 
+        // Each earlier grant must be covered: a member has caught up in that view or a later one, or a member of that
+        // view is present and still has its log (a keeper).
         var keepers = claim.Keepers & report.Members;
         foreach (var grant in ledger.Grants.Reverse())
         {
@@ -55,14 +57,18 @@ internal sealed partial record GrantLedger(
         return keepers.IsEmpty ? verdict with { Outcome = VoteOutcome.Behind } : verdict;
     }
 
-    /// <summary>Adds an eligible claim, and drops the grants that can no longer refuse any.</summary>
+    /// <summary>
+    /// Returns the ledger with a new grant for an eligible claim. Grants that include all of the new members are
+    /// dropped, because they could refuse no claim that the new grant allows.
+    /// </summary>
     public GrantLedger With(PartitionReport report)
     {
         Invariant.That(report.Claim is not null && report.Generation >= Generation, report.Generation, Generation);
         if (HasGranted(report)) return this;
         var grants = In(report.Generation).Grants.ToList();
 
-        // Grants before Known stay too: only one member need have caught up, and the others may claim without it.
+        // Keep the grants older than the claim's Known view too. Only one member need have caught up to that view, and
+        // the others may later claim without it.
         grants.RemoveAll(grant => grant.Members.Contains(report.Members));
         grants.Add(new WitnessGrant(report.View, report.Members));
         if (grants.Count > MaxGrants)

@@ -4,16 +4,21 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>Runs the heuristics of this node, one run at a time, and keeps the last result.</summary>
+/// <summary>
+/// Runs this node's heuristics commands for <see cref="WitnessClient"/>, one run at a time, and keeps the last result.
+/// </summary>
 internal sealed class HeuristicsRuns(Func<long> nextCall)
 {
     private HeuristicsOptions _options = new();
     private long _call;
     private bool _isRunning;
+
+    // The run in progress began before the last change of view or options, so its result must be discarded.
     private bool _isOutdated;
 
     public HeuristicsResult Result { get; private set; }
 
+    /// <summary>Why the last run failed; empty if it passed.</summary>
     public string Fault { get; private set; } = "";
 
     public void Configure(HeuristicsOptions options, Effects effects)

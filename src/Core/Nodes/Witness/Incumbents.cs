@@ -12,10 +12,12 @@ internal sealed class Incumbents
     /// <summary>Once the original has been silent for this long, the clone counts as its successor.</summary>
     public static readonly TimeSpan Succession = TimeSpan.FromMinutes(1);
 
+    // The most processes remembered for one node. The one that was heard longest ago is evicted.
     private const int MaxPerNode = 4;
 
     private readonly List<Process> _processes = [];
 
+    /// <summary>Returns the nodes that have a known clone with an unexpired lease.</summary>
     public NodeSet CopiesAt(Instant now) => _processes.Where(each => each.IsCopy && now < each.ExpiresAt)
         .Aggregate(NodeSet.Empty, (all, each) => all + each.Node);
 
@@ -28,6 +30,7 @@ internal sealed class Incumbents
     /// <returns>The refusal if it is not; otherwise the id of a rival process, or zero.</returns>
     public (VoteOutcome? Refusal, ulong Rival) OnPoll(Instant now, NodeId node, VotePoll poll)
     {
+        // A node of release 0.2.0 sends no process id, so its clones cannot be detected.
         if (poll.Report.Provenance is not { Process: not 0 and var id }) return (null, 0);
         var own = _processes.Find(each => each.Node == node && each.Id == id)
             ?? Add(new Process(node, id, now - TimeSpan.FromMilliseconds(poll.AgeMs)));
@@ -58,8 +61,10 @@ internal sealed class Incumbents
     {
         var originals = _processes.FindAll(each => !each.IsCopy && now - each.HeardAt < Succession);
         var timeout = TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        return originals.Count > 0 && (originals.Exists(each => each.Node == own.Node && now - each.HeardAt < timeout)
-            || !originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(own.Report) == true));
+        if (originals.Count == 0) return false;
+        var isOriginalAlive = originals.Exists(each => each.Node == own.Node && now - each.HeardAt < timeout);
+        if (isOriginalAlive) return true;
+        return !originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(own.Report) == true);
     }
 
     private Process Add(Process next)
@@ -70,6 +75,7 @@ internal sealed class Incumbents
         return next;
     }
 
+    /// <summary>One daemon process that has polled as a node.</summary>
     private sealed class Process(NodeId node, ulong id, Instant startedAt)
     {
         public NodeId Node => node;

@@ -3,9 +3,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>One device of <see cref="QuorumDisks"/>, with at most one call under way.</summary>
+/// <summary>
+/// One device of <see cref="QuorumDisks"/>. Each I/O call reads all sectors, after writing this node's sector if that
+/// is allowed. At most one call is in progress.
+/// </summary>
 internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
 {
+    // A call that is this many times slower than the previous one counts as a hang, and not as a round trip.
     private const int HangFactor = 16;
 
     private readonly WireWriter _writer = new();
@@ -17,6 +21,8 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     private bool _isWriting;
     private Instant _askedAt;
     private Instant _readAt;
+
+    // The cluster identity that this node had at the last read.
     private ulong _readAs;
     private TimeSpan? _lastTook;
 
@@ -66,6 +72,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         return reader.IsComplete ? sector : null;
     }
 
+    /// <summary>Starts a call if one is due and none is in progress.</summary>
     public void AskIfDue(Instant now, ulong beat, VotePoll poll, Effects effects)
     {
         if (!IsDue || _call != 0) return;
@@ -77,9 +84,10 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
 
         // Write only after a recent read, because another tenant may have appeared. A node without an identity mistakes
-        // any disk for its own, so it rereads once it has one (a-cluster-that-is-founded-late-inherits-no-vote).
-        var mayWrite = now - _readAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs)
-            && _readAs == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsTwin;
+        // any disk for its own, so it rereads once it has one. See the scenario
+        // a-cluster-that-is-founded-late-inherits-no-vote.
+        var isReadRecent = now - _readAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs);
+        var mayWrite = isReadRecent && _readAs == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsTwin;
         var erases = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
         var identity = _isWriting || erases ? _identity : 0; // Zero makes the call read only.
@@ -122,7 +130,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         };
         if (_isWriting) return true;
 
-        // Nothing was written. What earlier incarnations have accepted here must stay.
+        // The call only read. Continue from the stored register, to keep what earlier incarnations have accepted.
         Wanted = Stored;
         IsDue |= _tenancy.Tenant == Tenant.Own && !poll.Report.IsAnonymous && !IsTwin;
         return true;

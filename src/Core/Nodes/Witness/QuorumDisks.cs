@@ -22,6 +22,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
     // The configured devices, and then the former ones whose vote the view needs.
     private readonly List<QuorumDisk> _devices = [.. paths.Select(path => new QuorumDisk(self, path, nextCall))];
     private readonly VoteContest _contest = new();
+
+    // For each node: the highest beat (write counter) read so far, and until when its beats are no sign of life.
     private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
 
     // Starts above the beats of earlier incarnations, even on a disk that has lost them.
@@ -34,7 +36,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
 
     public string Name => "the quorum disk";
 
-    /// <summary>The tags of the devices that work, once each has answered or failed.</summary>
+    /// <summary>The combined tags of the working devices; zero until each device has answered or failed.</summary>
     public ulong Identity => IsReached && !HasTwins && Configured.All(each => each.IsReached || each.Fault != "")
         ? DiskTags.Join(Configured.Where(each => each.IsReached).Select(each => each.Tag))
         : 0;
@@ -106,6 +108,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         _peers[node.Index].IgnoredUntil = until;
     }
 
+    /// <summary>Whether these devices are a majority of the set of devices that the identity names.</summary>
     private static bool AreMajority(IEnumerable<QuorumDisk> devices, ulong identity) =>
         DiskTags.AreMajority(devices.Select(device => device.Tag), identity);
 
@@ -118,6 +121,10 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         foreach (var device in _devices) device.AskIfDue(now, _beat, poll, effects);
     }
 
+    /// <summary>
+    /// Passes the reports in newly written sectors, and this node's own, to the contest. Their leases are extended by
+    /// two round trips of the device.
+    /// </summary>
     private void NoteReports(Instant now, QuorumDisk device, VotePoll poll)
     {
         var slackMs = (int)(2 * device.RoundTrip.Ticks / TimeSpan.TicksPerMillisecond);
@@ -134,6 +141,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         _contest.OnReport(now, self, poll.Report, terms);
     }
 
+    /// <summary>Returns the ledger that was accepted in the highest ballot for this set of devices.</summary>
     private GrantLedger LedgerOn(QuorumDisk[] devices, ulong identity) =>
         RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
             ?? GrantLedger.Empty;
@@ -171,6 +179,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
                 : null;
         }
 
+        // A newer grant than the claim knows was overwritten for another set of devices, so the claim cannot be judged.
         if (RegistersOn(devices).Any(each => each.Floor.Packed > claim.Known.Packed && each.Floor != report.View))
             return new VoteVerdict(report.View, identity, VoteOutcome.Behind);
         var ledger = LedgerOn(devices, identity);

@@ -13,6 +13,7 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
 
     public ArbiterVotesRecord Record { get; private set; } = stored;
 
+    /// <summary>When a node of this history last polled, or else when this object was created.</summary>
     public Instant HeardAt { get; private set; } = since;
 
     public bool IsSuperseded => Record.Standing == VoteStanding.Superseded;
@@ -29,6 +30,7 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
         _incumbents.OnDisconnected(node);
     }
 
+    /// <summary>Decides on a node's poll, and writes the record if the poll has changed it.</summary>
     public VoteVerdict Answer(Instant now, NodeId node, VotePoll poll, Effects effects)
     {
         var report = poll.Report;
@@ -37,6 +39,7 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
         var (refusal, rival) = _incumbents.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, next.Identity, outcome);
 
+        // A history without a cluster identity adopts that of the report.
         if (next.Owner == 0 && Has(report)) next = next with { Owner = report.Cluster };
         if (report.State == PartitionState.Quorate && (!IsSuperseded || IsRevivedBy(poll)))
             next = next with { Standing = VoteStanding.Served, Founders = NodeSet.Empty };
@@ -60,17 +63,22 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
     /// </summary>
     public void OnFounded(PartitionReport other, Effects effects)
     {
+        if (!IsRecoveryOfThisHistory(other) || IsSuperseded) return;
         var generation = Record.Ledger.Generation;
         var parent = other.Provenance?.Parent;
-
-        // Release 0.2.0 reports neither whether it is a restore or a recovery, nor which generation it recovered.
-        var isKin = other.Provenance is null ? Record.Owner == 0 && generation < other.Generation
-            : Record.Owner == 0 ? generation == parent && !other.Provenance.IsOriginal
-            : Record.Owner == other.Cluster && parent is not null;
-        if (!isKin || IsSuperseded) return;
         var founders = generation == parent ? other.Members : NodeSet.Empty;
         Record = Record with { Standing = VoteStanding.Superseded, Founders = founders };
         effects.Write(Record);
+    }
+
+    private bool IsRecoveryOfThisHistory(PartitionReport other)
+    {
+        var generation = Record.Ledger.Generation;
+
+        // Release 0.2.0 reports neither whether it is a restore or a recovery, nor which generation it recovered.
+        if (other.Provenance is not { } provenance) return Record.Owner == 0 && generation < other.Generation;
+        if (Record.Owner == 0) return generation == provenance.Parent && !provenance.IsOriginal;
+        return Record.Owner == other.Cluster && provenance.Parent is not null;
     }
 
     /// <summary>

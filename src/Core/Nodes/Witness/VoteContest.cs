@@ -18,6 +18,7 @@ internal sealed class VoteContest
     private Reporter[] _reporters = [];
     private NodeSet _connected;
 
+    /// <summary>Returns the connected nodes whose lease has not expired.</summary>
     public NodeSet LiveAt(Instant now) => Where(_connected, each => now < each.ExpiresAt);
 
     public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
@@ -37,7 +38,10 @@ internal sealed class VoteContest
 
     public void OnDisconnected(NodeId node) => _connected -= node;
 
-    /// <summary>Decides on the claim in the given node's last report.</summary>
+    /// <summary>
+    /// Decides on the claim in the given node's last report. An eligible claim is granted if it beats every rival or
+    /// has waited for the timeout, unless one of its members is already in a later view.
+    /// </summary>
     public VoteVerdict Judge(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
     {
         Invariant.That(_connected.Contains(node), _connected, node);
@@ -62,10 +66,10 @@ internal sealed class VoteContest
             var report = _reporters[node.Index].Report;
             if (report.State == PartitionState.Changing || report.Members.Overlaps(own.Members))
             {
-                // Its next view may contain all the others, and runs the heuristics again.
-                var each = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
+                // This rival's next view may contain all the other nodes, and will run the heuristics again.
+                var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 yield return new Side(
-                    (others | report.Members) - own.Members, others.Count, each * others.Count, WeightOf(others));
+                    (others | report.Members) - own.Members, others.Count, bestScore * others.Count, WeightOf(others));
             }
             else if (ledger.Check(report, identity).Outcome == VoteOutcome.Granted)
             {
@@ -98,13 +102,20 @@ internal sealed class VoteContest
     private NodeSet Where(NodeSet nodes, Func<Reporter, bool> fits) =>
         nodes.Where(node => fits(_reporters[node.Index]));
 
+    /// <summary>The last report of one node.</summary>
+    /// <param name="Report">What the node reported.</param>
+    /// <param name="ExpiresAt">When the node's lease ends, and it stops counting as a rival.</param>
+    /// <param name="TrustedAt">From when its claim may win without waiting for the timeout.</param>
+    /// <param name="ClaimedAt">When it first claimed the vote for its current view.</param>
     private readonly record struct Reporter(
         PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);
 
+    /// <summary>A partition that competes for the vote, with the values by which it is ranked.</summary>
     private readonly record struct Side(NodeSet Members, int Connected, int Score, long Weight)
     {
         public bool Beats(Side rival, VoteTerms terms) => RankBy(terms).CompareTo(rival.RankBy(terms)) > 0;
 
+        /// <summary>Returns the criteria in order of precedence. The higher tuple wins.</summary>
         private (int, int, int, bool, long, int) RankBy(VoteTerms terms) => (
             Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker), Weight,
             terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index);

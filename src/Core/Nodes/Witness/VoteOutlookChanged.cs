@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>For the forecast: whether a witness that answers would refuse the next claim of this node.</summary>
+/// <summary>
+/// Raised by <see cref="WitnessClient"/> when its prediction changes of whether the witness, although reachable, would
+/// refuse this node's next claim. Used for forecasts.
+/// </summary>
 internal sealed record VoteOutlookChanged(bool IsRefused) : Event
 {
     /// <summary>

@@ -32,13 +32,18 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             _clusters.Add(named.Key, [.. named.Select(each => new ServedHistory(now, each))]);
     }
 
+    /// <summary>Answers a <see cref="VotePoll"/>. Returns null for any other request.</summary>
     public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
     {
         if (request is not VotePoll poll) return null;
+
+        // Only a member of a view may claim the vote for it.
         if (!poll.Report.Members.Contains(caller.Node)) poll = poll with { Report = poll.Report with { Claim = null } };
         var report = poll.Report;
         var all = _clusters.GetValueOrDefault(caller.Cluster) ?? [];
         var history = all.Find(each => each.Record.Identity == report.Claim?.Identity);
+
+        // A node that still waits for its cluster identity can neither be matched to a history nor create one.
         if (history is null && report.Provenance is { IsAwaited: true })
         {
             var outcome = report.IsAnonymous ? VoteOutcome.Noted : VoteOutcome.NotEnrolled;
@@ -55,12 +60,14 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         if (wasNew && history.Record.Standing == VoteStanding.Served)
             foreach (var other in all.Where(each => each != history))
                 other.OnFounded(report, effects);
-        return verdict with
-        {
-            Namesakes = !history.CopiesAt(now).IsEmpty ? Namesakes.Copy
-                : all.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster
-                : Namesakes.None,
-        };
+        return verdict with { Namesakes = FindNamesakes(now, history, all) };
+    }
+
+    /// <summary>Reports whether clones, or else other clusters, poll under the same name as this history.</summary>
+    private static Namesakes FindNamesakes(Instant now, ServedHistory history, List<ServedHistory> all)
+    {
+        if (!history.CopiesAt(now).IsEmpty) return Namesakes.Copy;
+        return all.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster : Namesakes.None;
     }
 
     public void Forget(string cluster, Effects effects)
@@ -75,16 +82,23 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     }
 
     public IReadOnlyList<ServedCluster> StatusAt(Instant now) =>
-    [
-        .. from all in _clusters.Values
-           let shown = all.Find(each => IsActive(each, now))
-               ?? all.OrderBy(each => (!each.IsSuperseded, each.HeardAt)).Last()
-           let grant = shown.Record.Ledger.Newest
-           select new ServedCluster(
-               shown.Record.Cluster, shown.Record.Identity, shown.LiveAt(now), grant.View, grant.Members,
-               all.Count(each => each != shown && !each.LiveAt(now).IsEmpty),
-               all.Aggregate(NodeSet.Empty, (copies, each) => copies | each.CopiesAt(now))),
-    ];
+        [.. _clusters.Values.Select(all => Summarize(all, now))];
+
+    /// <summary>
+    /// Builds the status entry for one cluster name. It shows an active history, or else the one that polled last,
+    /// preferring those that are not superseded.
+    /// </summary>
+    private static ServedCluster Summarize(List<ServedHistory> all, Instant now)
+    {
+        var shown = all.Find(each => IsActive(each, now))
+            ?? all.OrderBy(each => (!each.IsSuperseded, each.HeardAt)).Last();
+        var grant = shown.Record.Ledger.Newest;
+        var otherCount = all.Count(each => each != shown && !each.LiveAt(now).IsEmpty);
+        var clonedNodes = all.Aggregate(NodeSet.Empty, (copies, each) => copies | each.CopiesAt(now));
+        return new ServedCluster(
+            shown.Record.Cluster, shown.Record.Identity, shown.LiveAt(now), grant.View, grant.Members, otherCount,
+            clonedNodes);
+    }
 
     private static bool IsActive(ServedHistory history, Instant now) =>
         !history.IsSuperseded && !history.LiveAt(now).IsEmpty;
@@ -99,6 +113,7 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         if (all.Count == 0 && _clusters.Count >= MaxClusters) return null;
         if (all.Count >= MaxHistories)
         {
+            // Evict the longest silent history, preferring those that never had quorum or are superseded.
             var silent = all.Where(each => now - each.HeardAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
             if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.HeardAt)) is not { } unused)
                 return null;

@@ -72,7 +72,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private WitnessOptions? _options;
     private View? _view;
     private bool _isQuorate;
+
+    // When the open request for a vote counts as missed; null if no deadline is running.
     private Instant? _missedAt;
+
+    // When this node first needed a vote since it last had quorum.
     private Instant? _wantedSince;
     private VoteWanted? _wanted;
     private VoteVerdict? _verdict;
@@ -81,7 +85,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private Instant _startedAt;
     private ClusterIdentity? _cluster;
 
-    // The cluster has quorum at a protocol level without identities.
+    // Whether the cluster has quorum at a protocol level that predates cluster identities.
     private bool _isNameless;
     private WitnessSeen _seen = new(0);
     private string _warning = "";
@@ -110,9 +114,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private TimeSpan Timeout => _options?.Timeout ?? WitnessOptions.DefaultTimeout;
 
+    /// <summary>This node's cluster identity, recovery parent and process id, which every poll carries.</summary>
     private Provenance Provenance => new(
-        _cluster?.Id ?? 0, _cluster is { IsOriginal: true }, _cluster is null && !_isNameless,
-        _started.Generation is { Lost.IsEmpty: false } recovery ? recovery.Parent : null, _started.Entropy);
+        Cluster: _cluster?.Id ?? 0,
+        IsOriginal: _cluster is { IsOriginal: true },
+        IsAwaited: _cluster is null && !_isNameless,
+        Parent: _started.Generation is { Lost.IsEmpty: false } recovery ? recovery.Parent : null,
+        Process: _started.Entropy);
 
     private HeuristicsRuns Heuristics => field ??= new HeuristicsRuns(NextCall);
 
@@ -128,8 +136,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private NodeSet Members => _view?.Nodes ?? NodeSet.Empty;
 
+    /// <summary>Whether a member has become unreachable, so that another view will follow.</summary>
     private bool IsChanging => !(_reachable + node.Self).Contains(Members);
 
+    /// <summary>Whether no vote can be expected: there is no witness, or its last verdict was a refusal.</summary>
     private bool IsRefused => Links.Voter is null
         || _verdict is { Outcome: not (VoteOutcome.Noted or VoteOutcome.Deferred or VoteOutcome.Granted) };
 
@@ -231,6 +241,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         state.Add("heuristics", Heuristics.Result.ToString());
     }
 
+    /// <summary>Converts to milliseconds, capped so that sums of a few such values cannot overflow.</summary>
     private static int MsOf(TimeSpan span) =>
         (int)Math.Min(span.Ticks / TimeSpan.TicksPerMillisecond, int.MaxValue / 4);
 
@@ -313,6 +324,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnReply(Instant now, Reply reply, Effects effects)
     {
+        // During a change of witness both links are polled, but only the verdict of the voting one counts.
         if (Link != Links.Voter) Link?.OnReply(now, reply, effects);
         var verdict = Links.Voter?.OnReply(now, reply, effects);
 
@@ -323,6 +335,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _verdict = verdict;
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
         if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
+
+        // Relay the new vote to the other members, which may not reach the witness themselves.
         var vote = new VoteRelayed(ViewId, verdict.Identity);
         effects.Send(Members - node.Self, vote);
         OnVote(vote, effects);
@@ -335,6 +349,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         effects.Raise(seen);
     }
 
+    /// <summary>Raises an event if the warning text has changed, and one if the expected refusal has.</summary>
     private void ReportWarning(Effects effects)
     {
         var warning = string.Join("; ", this.Texts());
@@ -359,6 +374,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         PollAfter(TimeSpan.Zero, effects);
     }
 
+    /// <summary>Ends the wait for a vote, and raises <see cref="VoteMissed"/> if one is still lacking.</summary>
     private void Miss(Effects effects)
     {
         _missedAt = null;
@@ -389,6 +405,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         if (_wanted?.View != ViewId) return null;
         var identity = _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each));
         if (identity == 0) return null;
+
+        // A claim "for the record" is made by a view that has quorum without the vote.
         var shouldClaim = _wanted.IsForRecord ? Link?.Serves(identity) == true : !_isQuorate;
         return shouldClaim ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers) : null;
     }
@@ -399,17 +417,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         if (Links.Voter is not { } voter) return;
         if (!_isPollArmed) effects.After(Interval, new WitnessPollDue());
         _isPollArmed = true;
-        var state = IsChanging ? PartitionState.Changing
-            : _isQuorate ? PartitionState.Quorate
-            : PartitionState.Inquorate;
-        var tieBreaker = _options?.TieBreaker ?? WitnessOptions.Lowest;
-        var terms = new VoteTerms(
-            MsOf(Interval + Timing.Heartbeat), MsOf(Timeout),
-            _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
-            node.Configuration.FindNode(tieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
-            tieBreaker == WitnessOptions.Highest);
+        var state = GetPartitionState();
+        var terms = BuildTerms();
+
         // Report an impairment as failed heuristics, so that the witness defers the claim while a healthy rival may win
-        // (an-unplugged-node-loses-the-quorum-disk).
+        // (scenario an-unplugged-node-loses-the-quorum-disk).
         var health = _isImpaired ? HeuristicsResult.Failed : Heuristics.Result;
         var generation = _started.Generation?.Number ?? 0;
         // A node of an earlier release reports no services, and on a disk would rank the sides differently.
@@ -420,6 +432,23 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         voter.Poll(now, MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll, effects);
     }
 
+    private PartitionState GetPartitionState()
+    {
+        if (IsChanging) return PartitionState.Changing;
+        return _isQuorate ? PartitionState.Quorate : PartitionState.Inquorate;
+    }
+
+    private VoteTerms BuildTerms()
+    {
+        var tieBreaker = _options?.TieBreaker ?? WitnessOptions.Lowest;
+        return new VoteTerms(
+            LeaseMs: MsOf(Interval + Timing.Heartbeat),
+            TimeoutMs: MsOf(Timeout),
+            PrefersLarger: _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
+            TieBreaker: node.Configuration.FindNode(tieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
+            PrefersHighest: tieBreaker == WitnessOptions.Highest);
+    }
+
     /// <summary>
     /// Whether this node may send its claim now. A witness that the operator has removed is asked only after a delay,
     /// as a last resort. Its vote could get a node fenced that is only restarting, and that the new rules wait for
@@ -428,6 +457,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtPrevious
         || now >= _wantedSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
 
+    /// <summary>Returns the warning for the last verdict; null if it needs none.</summary>
     private Finding? OfVerdict(string witness) => _verdict?.Outcome switch
     {
         VoteOutcome.Deferred when !_isQuorate => Deferred.Of(witness),

@@ -20,7 +20,7 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// <summary>The link to which claims are sent.</summary>
     public IWitnessLink? Voter => _previous?.Link ?? Configured;
 
-    /// <summary>The claim is for a witness that the file no longer names.</summary>
+    /// <summary>Whether the claim is for a witness that the cluster file no longer names.</summary>
     public bool AimsAtPrevious { get; private set; }
 
     public IEnumerable<IWitnessLink> All => new[] { Configured, _previous?.Link }.OfType<IWitnessLink>();
@@ -54,12 +54,12 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// </param>
     public void Aim(ulong identity, string address)
     {
-        var previous = address == "" || address == Address || Configured?.Serves(identity) == true
-            ? null
-            : WitnessAddress.Parse(address);
+        var usesConfigured = address == "" || address == Address || Configured?.Serves(identity) == true;
+        var previous = usesConfigured ? null : WitnessAddress.Parse(address);
         AimsAtPrevious = previous is not null;
         if (Configured is QuorumDisks disks)
         {
+            // Previous disks are served by the configured link, because the two sets of devices may overlap.
             disks.Include((previous as QuorumDiskOptions)?.Devices ?? []);
             if (previous is QuorumDiskOptions) previous = null;
         }

@@ -26,6 +26,7 @@ internal sealed partial record PartitionReport(
     /// </summary>
     public bool IsAnonymous => Provenance is { IsAwaited: true } && Claim is null;
 
+    /// <summary>Whether both reports come from the same quorate view.</summary>
     public bool HasQuorumWith(PartitionReport? other) =>
         State == PartitionState.Quorate && (State, View, Members) == (other?.State, other?.View, other?.Members);
 
@@ -52,6 +53,7 @@ internal sealed partial record PartitionReport(
 internal sealed partial record Provenance(
     [Fixed64] ulong Cluster, bool IsOriginal, bool IsAwaited, ulong? Parent, [Fixed64] ulong Process);
 
+/// <summary>The quorum state that a node reports for its partition.</summary>
 internal enum PartitionState
 {
     Inquorate,
@@ -61,6 +63,7 @@ internal enum PartitionState
     Changing,
 }
 
+/// <summary>The result of a node's last run of the heuristics commands.</summary>
 internal enum HeuristicsResult
 {
     Off,
@@ -86,6 +89,7 @@ internal sealed partial record VoteTerms(
     [Max(int.MaxValue)] int LeaseMs, [Max(int.MaxValue)] int TimeoutMs, bool PrefersLarger, NodeSet TieBreaker,
     bool PrefersHighest);
 
+/// <summary>A witness's decision on the claim in a poll.</summary>
 internal enum VoteOutcome
 {
     /// <summary>Nothing was claimed.</summary>
@@ -100,6 +104,8 @@ internal enum VoteOutcome
 
     /// <summary>The claim names another store.</summary>
     NotEnrolled,
+
+    /// <summary>A recovery has superseded the sender's generation of the cluster.</summary>
     OlderGeneration,
 
     /// <summary>The arbiter serves <see cref="VoteService.MaxClusters"/> other clusters.</summary>
@@ -111,7 +117,7 @@ internal enum VoteOutcome
     Copy,
 }
 
-/// <summary>From a node to its arbiter.</summary>
+/// <summary>A node's periodic report to its witness, which may include a claim to the vote.</summary>
 /// <param name="AgeMs">How long the sender's process has run.</param>
 /// <param name="Rival">
 /// Repeats <see cref="VoteVerdict.Rival"/>, which proves that the sender and that rival process have run at the same
@@ -170,8 +176,10 @@ internal sealed partial record ArbiterVotesRecord(
     public override ulong Key => Identity;
 }
 
+/// <summary>The stage of a history (one generation of one cluster) at an arbiter.</summary>
 internal enum VoteStanding
 {
+    /// <summary>The history has reported quorum, and is in normal service.</summary>
     Served,
 
     /// <summary>The history has not reported quorum yet.</summary>
@@ -209,10 +217,10 @@ internal sealed partial record VoteRegister(
         identity != Identity && Ledger.Newest.View.Packed > Floor.Packed ? Ledger.Newest.View : Floor);
 }
 
-/// <summary>The periodic poll of the witness.</summary>
+/// <summary>The timer for the periodic poll of the witness.</summary>
 internal sealed record WitnessPollDue : Alarm;
 
-/// <summary>A deferred claim is repeated.</summary>
+/// <summary>The timer for an extra poll, which sends a new claim or repeats a deferred one.</summary>
 internal sealed record ClaimRetryDue : Alarm;
 
 /// <summary>The timer for the next run of the heuristics.</summary>

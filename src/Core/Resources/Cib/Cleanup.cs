@@ -9,6 +9,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
 {
     private readonly ParameterChanges _changes = new(state);
 
+    /// <summary>Adds the actions that delete records and clear fail counts to the graph.</summary>
     public void Add()
     {
         foreach (var (id, node) in state.Obsolete)
@@ -20,6 +21,8 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
             foreach (var node in state.Nodes)
                 if (node.Failures.Count > 0 || ParameterChanges.RecordsFailure(instance, node))
                     ClearFailures(instance, node);
+
+            // Delete the records of an orphan, which is a resource that is no longer configured.
             if (!instance.IsOrphan || instance.EnclosingClone?.Clone?.IsUnique == false || !instance.IsManaged)
                 continue;
             foreach (var node in state.Nodes)
@@ -73,15 +76,20 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         if (instance is { IsOrphan: true, IsManaged: false }) return;
         var failures = new FailCount(state, instance, node);
         var isOutdated = _changes.HaveOutdatedFailure(instance, node);
-        var isOver = failures.HasExpired || (instance.IsOrphan && instance.Parent is null
-            && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each)));
+        var isDeleted = instance.IsOrphan && instance.Parent is null
+            && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each));
+        var isOver = failures.HasExpired || isDeleted;
         if (node.IsAvailable && !instance.IsContainer && instance.RunningOn.Contains(node))
-            isOver |= (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
-                && Operations.Find(instance, each.Task, each.IntervalMs) is not null
-                && _changes.HasChanged(instance, node, each));
+            isOver |= HasChangedMonitor(instance, node);
         var mustClear = isOutdated || (failures.Count > 0 && isOver);
         if (!mustClear) return;
         var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
         clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
+
+    /// <summary>Whether a recurring operation is still configured, but has changed since the node ran it.</summary>
+    private bool HasChangedMonitor(Instance instance, Node node) =>
+        (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
+            && Operations.Find(instance, each.Task, each.IntervalMs) is not null
+            && _changes.HasChanged(instance, node, each));
 }

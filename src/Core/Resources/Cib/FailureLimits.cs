@@ -16,6 +16,7 @@ internal sealed class FailureLimits(ClusterState state)
         if (threshold <= 0) return;
         var isUnmanaged = !instance.Top.IsManaged && !instance.IsManaged;
         if (isUnmanaged && !instance.IsBlocked) return;
+        // Ignored failures cause no ban, except in a clone whose instance is not the connection to a remote node.
         if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;

@@ -16,7 +16,7 @@ namespace Ocf.Resources;
 /// </remarks>
 public static class ClusterDescription
 {
-    /// <summary>The configuration alone, with the parameters of its agents and without fence devices.</summary>
+    /// <summary>Exports the configuration alone, with the parameters of its agents and without fence devices.</summary>
     public static SchedulerInput Of(ClusterConfiguration configuration) =>
         Complete(configuration, SettingsText.Of(SchedulerModel.Of(configuration).Input));
 
@@ -53,6 +53,7 @@ public static class ClusterDescription
         };
     }
 
+    /// <summary>Exports the configuration together with the current status of every node.</summary>
     internal static SchedulerInput Of(Situation situation)
     {
         var now = Planner.InputOf(situation);
@@ -72,6 +73,7 @@ public static class ClusterDescription
         };
     }
 
+    /// <summary>Adds what the scheduler's model omits: fencing and quorum options, operations, and tickets.</summary>
     private static SchedulerInput Complete(ClusterConfiguration configuration, SchedulerInput input) => input with
     {
         Options =
@@ -90,6 +92,7 @@ public static class ClusterDescription
         ],
     };
 
+    /// <summary>Adds the parameters and operations to every primitive in a definition.</summary>
     private static ResourceDefinition Complete(ResourceDefinition definition, ClusterConfiguration configuration)
     {
         if (definition.Kind != ResourceKind.Primitive)

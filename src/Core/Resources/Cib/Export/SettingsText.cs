@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// <summary>Writes the planner's options as attributes of a CIB, which <see cref="MetaAttributes"/> reads.</summary>
 internal static class SettingsText
 {
+    /// <summary>Returns the input with its typed settings replaced by the equivalent text attributes.</summary>
     public static SchedulerInput Of(SchedulerInput input) => input with
     {
         Settings = null,

@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// <remarks>Each value is a list of numbers. A later release may append to it.</remarks>
 internal static class SituationAttributes
 {
+    // The names of the properties that hold the cluster-wide fields, and the detached nodes.
     public const string Cluster = "ocf-situation";
     public const string Detached = "ocf-detached";
 
@@ -25,6 +26,7 @@ internal static class SituationAttributes
     /// </summary>
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
+        // The members come first, because decoding them creates the situation that the other fields modify.
         (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, NodesOf(it, bits))),
         (it => Of(it.KnownOff), (it, bits) => it with { KnownOff = NodesOf(it, bits) }),
         (it => Of(it.Seen), (it, bits) => it with { Seen = NodesOf(it, bits) }),
@@ -39,6 +41,7 @@ internal static class SituationAttributes
         (it => Of(it.Remembered), (it, bits) => it with { Remembered = NodesOf(it, bits) }),
     ];
 
+    /// <summary>Encodes the cluster-wide fields, each group, and each resource's status on each node.</summary>
     public static AttributeBlock Write(Situation now)
     {
         var configuration = now.Configuration;

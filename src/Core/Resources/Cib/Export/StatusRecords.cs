@@ -21,6 +21,7 @@ internal static class StatusRecords
     private static readonly OperationRecord Failure =
         Done("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
 
+    /// <summary>Builds one node's status record. A lost node stays a member, so that it appears as unclean.</summary>
     public static NodeRecord Of(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
     {
         var cluster = input.Model.Cluster;
@@ -55,6 +56,7 @@ internal static class StatusRecords
             [SchedulerModel.Block(attributes), input.AttributesOf(node, withScores: true)], records);
     }
 
+    /// <summary>Returns the shortest history of operations that leads to the resource's state on the node.</summary>
     private static OperationRecord[] HistoryOf(PlanningInput input, int resource, NodeId node)
     {
         var cluster = input.Model.Cluster;

@@ -9,6 +9,9 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Expansion
 {
+    // The last part of a replica's IPv4 address runs from 1 to this number.
+    private const int HostsPerSubnet = 254;
+
     private readonly List<NodeDefinition> _nodes;
     private readonly List<ResourceDefinition> _resources;
 
@@ -32,7 +35,10 @@ internal sealed class Expansion
         }
     }
 
-    /// <summary>All nodes and resources. Most configurations imply nothing, and keep their lists.</summary>
+    /// <summary>
+    /// Returns all nodes and resources, including the implied ones. Most configurations imply none, and their lists
+    /// are returned as they are.
+    /// </summary>
     public static (IReadOnlyList<NodeDefinition> Nodes, IReadOnlyList<ResourceDefinition> Resources) Of(
         SchedulerInput input)
     {
@@ -49,6 +55,7 @@ internal sealed class Expansion
     private static bool IsConnection(ResourceDefinition definition) =>
         definition is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
 
+    /// <summary>Returns the name of the guest node that runs inside this resource; null if there is none.</summary>
     private static string? GuestOf(ResourceDefinition definition) => MetaOf(definition, "remote-node");
 
     private static string? MetaOf(ResourceDefinition definition, string name)
@@ -60,6 +67,7 @@ internal sealed class Expansion
         return null;
     }
 
+    /// <summary>Adds the remote and guest nodes that a resource implies, and the connection to each guest.</summary>
     private void FindNodes(ResourceDefinition definition)
     {
         for (var index = 0; index < definition.Children.Count; index++) FindNodes(definition.Children[index]);
@@ -107,6 +115,9 @@ internal sealed class Expansion
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
+    /// <summary>
+    /// Gives a bundle its children: a clone of the replicas and, if the bundle holds a resource, a clone of that.
+    /// </summary>
     private ResourceDefinition Expand(ResourceDefinition bundle)
     {
         if (bundle.Container is not { } container) return bundle;
@@ -143,6 +154,7 @@ internal sealed class Expansion
         return bundle with { Children = children };
     }
 
+    /// <summary>Creates one replica: a group of its container, with an address and a connection if needed.</summary>
     private ResourceDefinition Replica(ResourceDefinition bundle, ContainerDefinition container, int number)
     {
         var name = $"{bundle.Id}-{Text(number)}";
@@ -160,14 +172,14 @@ internal sealed class Expansion
         return new ResourceDefinition(ResourceKind.Group, name + "-replica") { IsImplied = true, Children = members };
     }
 
+    /// <summary>Adds an offset to an IPv4 address. Any other text is returned unchanged.</summary>
     private static string Next(string address, int by)
     {
         Invariant.That(by >= 0);
-        // The last part runs from 1 to 254.
-        return address.Split('.') is [var first, var second, var third, var fourth]
-            && byte.TryParse(third, CultureInfo.InvariantCulture, out var network)
-            && byte.TryParse(fourth, CultureInfo.InvariantCulture, out var host)
-                ? $"{first}.{second}.{Text(network + (host + by - 1) / 254)}.{Text((host + by - 1) % 254 + 1)}"
-                : address;
+        if (address.Split('.') is not [var first, var second, var third, var fourth]) return address;
+        if (!byte.TryParse(third, CultureInfo.InvariantCulture, out var network)) return address;
+        if (!byte.TryParse(fourth, CultureInfo.InvariantCulture, out var host)) return address;
+        var hostIndex = host + by - 1;
+        return $"{first}.{second}.{Text(network + hostIndex / HostsPerSubnet)}.{Text(hostIndex % HostsPerSubnet + 1)}";
     }
 }

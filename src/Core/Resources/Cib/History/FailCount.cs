@@ -30,10 +30,12 @@ internal sealed class FailCount
         HasExpired = last > 0 && last + timeout <= state.Input.Now * 1000;
     }
 
+    /// <summary>Creates an instance that only reads the attributes of a resource inside a container.</summary>
     private FailCount(Instance inside) => _instance = inside;
 
     public int Count { get; }
 
+    /// <summary>Whether the resource's <c>failure-timeout</c> has passed since its last failure.</summary>
     public bool HasExpired { get; }
 
     private int Sum(Node node, int count)

@@ -15,6 +15,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private const int GenericError = 1;
     private const int NotRunning = 7;
 
+    // The recorded outgoing migrations that have yet to be matched with their targets' records.
     private readonly List<(Instance Instance, Node Source, OperationRecord Departure)> _departures = [];
 
     public void Read()
@@ -108,6 +109,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         return true;
     }
 
+    /// <summary>Replays one record, and applies the resulting role, bans and failures to its instance.</summary>
     private void Read(Node node, ResourceRecord record, bool isGone)
     {
         Invariant.That(record.Operations.Count > 0);
@@ -179,6 +181,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private static Instance[] Alike(Instance instance) =>
         (instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance).Primitives;
 
+    /// <summary>Applies the <c>on-fail</c> response to a failure of the instance on the node.</summary>
     private void Respond(Instance instance, Node node, FailureResponse response)
     {
         Invariant.That(instance.IsPrimitive);
@@ -224,7 +227,10 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         }
     }
 
-    /// <summary>The instance that a record is about, with what the record says of it.</summary>
+    /// <summary>
+    /// Finds the instance that a record is about, and replays the record. An unknown id becomes an orphan. The instance
+    /// is null if the record matches none.
+    /// </summary>
     private (Instance? Instance, Replay Replay) Match(Node node, ResourceRecord record)
     {
         var plain = WithoutNumber(record.Id);
@@ -242,9 +248,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         }
 
         Invariant.That(known.Primitives.Length > 0);
-        return (known.Clone is null ? known.EnclosingClone : known) is { } clone
-            ? MatchInstance(clone, plain, node, record)
-            : (known, new Replay(state, known, node, record));
+        var clone = known.Clone is null ? known.EnclosingClone : known;
+        if (clone is not null) return MatchInstance(clone, plain, node, record);
+        return (known, new Replay(state, known, node, record));
     }
 
     private (Instance? Instance, Replay Replay) MatchInstance(
@@ -276,6 +282,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         return same is null || (same.Type, same.Class, same.Provider) != (record.Type, record.Class, record.Provider);
     }
 
+    /// <summary>Removes a clone instance's number from an id: <c>db:1</c> becomes <c>db</c>.</summary>
     private static string WithoutNumber(string id)
     {
         var colon = id.LastIndexOf(':');
