@@ -43,7 +43,7 @@ internal static class FileDrift
     {
         var path = file.Path;
         var number = $"{runs.Number}";
-        // This field is set only if the node started with a file that was edited by hand.
+        // VotesBeforeEdit is set only if the node started with a file that was edited by hand.
         if (runs.VotesBeforeEdit != 0) return StartedEdited.Of(path, number);
         // A revision without text means that the node runs another file than that revision's.
         if (runs is { Number: > 0, Text: "" }) return StartedBefore.Of(number);

@@ -23,6 +23,7 @@ internal sealed record Alert(
     public static IReadOnlyList<AlertKind> DefaultKinds { get; } =
         [AlertKind.Nodes, AlertKind.Fencing, AlertKind.Resources];
 
+    /// <summary>Returns the kind as the cluster file spells it.</summary>
     public static string WordOf(AlertKind kind) => kind.ToString().ToLowerInvariant();
 
     /// <summary>Whether a parameter of that name would hide a variable that describes the event.</summary>
@@ -46,7 +47,7 @@ internal enum AlertKind
 /// </param>
 internal sealed record AlertRecipient(string Value, AlertOptions Options);
 
-/// <summary>What an alert sets, and a recipient may override.</summary>
+/// <summary>The options that an alert sets, and that each of its recipients may override.</summary>
 internal sealed record AlertOptions(
     bool IsEnabled, TimeSpan Timeout, string TimestampFormat, IReadOnlyList<KeyValuePair<string, string>> Parameters)
 {

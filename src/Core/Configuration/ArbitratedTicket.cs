@@ -13,7 +13,9 @@ internal sealed record ArbitratedTicket(
     string Id, IReadOnlyList<string> Sites, IReadOnlyList<ArbiterAddress> Arbiters, TimeSpan Expire,
     TimeSpan AcquireAfter, TimeSpan RenewalFreq)
 {
+    /// <summary>The maximum number of arbitrated tickets in a cluster.</summary>
     public const int MaxCount = 16;
+
     public const int MaxSites = 8;
     public const int MaxName = 63;
 
@@ -23,14 +25,22 @@ internal sealed record ArbitratedTicket(
     public static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
     public static readonly TimeSpan MaxTime = TimeSpan.FromDays(1);
 
+    /// <summary>The number of arbiters that form a majority.</summary>
     public int Majority => Arbiters.Count / 2 + 1;
 
     /// <summary>
     /// How often a node asks the arbiters, and how long it waits for an answer. It is at most 2 s, and short enough for
     /// three attempts at a renewal before the lease expires.
     /// </summary>
-    public TimeSpan PollInterval =>
-        new(Math.Min(2 * TimeSpan.TicksPerSecond, Math.Min(RenewalFreq.Ticks, (Expire - RenewalFreq).Ticks / 4)));
+    public TimeSpan PollInterval
+    {
+        get
+        {
+            var renewalWindow = Expire - RenewalFreq;
+            var ticks = Math.Min(RenewalFreq.Ticks, renewalWindow.Ticks / 4);
+            return new(Math.Min(2 * TimeSpan.TicksPerSecond, ticks));
+        }
+    }
 
     /// <summary>How long after a renewal an arbiter refuses the other sites, by its own clock.</summary>
     public TimeSpan Reservation => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);

@@ -97,6 +97,7 @@ public sealed record ClusterConfiguration(
         }
     } = Nodes;
 
+    /// <summary>All configured nodes, members and remote nodes alike.</summary>
     public NodeSet AllNodes { get; private init; } = NumbersOf(Nodes);
 
     /// <summary>The nodes that run resources for the cluster, but neither vote nor take part in agreement.</summary>
@@ -127,6 +128,7 @@ public sealed record ClusterConfiguration(
     /// <summary>The location constraints that restrict probing (<c>resource-discovery</c>), by resource id.</summary>
     private ILookup<string, LocationConstraint>? DiscoveryById { get; init; }
 
+    /// <summary>Returns the node with that name, ignoring case, or null if there is none.</summary>
     public NodeId? FindNode(string name)
     {
         for (var i = 0; i < Nodes.Count; i++)
@@ -198,11 +200,13 @@ public sealed record ClusterConfiguration(
     /// Returns why waiting for a level's watchdog would not prove that the node has reset. Null if it would, or if the
     /// level has no watchdog.
     /// </summary>
-    public string? WhyNoReset(FencingLevel level) =>
-        level.Devices.Any(device => device.IsWatchdog) && WatchdogOf(level.Target) is { } own
-        && level.Devices.All(device => device.Id != own.Id)
-            ? $"{NameOf(level.Target)} resets itself only by '{own.Id}'; give each node one watchdog or poison pill"
-            : null;
+    public string? WhyNoReset(FencingLevel level)
+    {
+        if (!level.Devices.Any(device => device.IsWatchdog)) return null;
+        if (WatchdogOf(level.Target) is not { } own) return null;
+        if (level.Devices.Any(device => device.Id == own.Id)) return null;
+        return $"{NameOf(level.Target)} resets itself only by '{own.Id}'; give each node one watchdog or poison pill";
+    }
 
     /// <summary>Returns the arbitrated ticket with that id, or null for a manual ticket.</summary>
     internal ArbitratedTicket? FindArbitrated(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
@@ -240,6 +244,7 @@ public sealed record ClusterConfiguration(
     private static SortedDictionary<string, Place> PlacesOf(IReadOnlyList<ResourceGroup> groups)
     {
         var places = new SortedDictionary<string, Place>(StringComparer.Ordinal);
+        // Go backwards, so that an earlier entry overwrites a later one with the same id.
         var resource = groups.Sum(group => group.Members.Count);
         for (var i = groups.Count - 1; i >= 0; i--)
         {
@@ -334,6 +339,7 @@ public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false
     /// <summary>Whether a tie-breaker or last-man-standing is configured.</summary>
     internal bool HasRules => AutoTieBreaker is not null || LastManStanding is not null || Witness is not null;
 
+    /// <summary>Whether the cluster file of a pair explicitly turns <c>wait-for-all</c> off.</summary>
     private bool StartsAlone { get; init; }
 
     /// <summary>
@@ -372,8 +378,9 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public TimeSpan Repetition => new(Math.Min(Join.Ticks, Consensus.Ticks / 8));
 
     /// <summary>
-    /// How long a node that only some members hear may take to regain contact with all of them. It may be on probation
-    /// for one token, and for another if the probation began between two of its heartbeats.
+    /// The grace period for a lost node: how long a node that only some members hear may take to regain contact with
+    /// all of them. It may be on probation for one token, and for another if the probation began between two of its
+    /// heartbeats.
     /// </summary>
     public TimeSpan Patience => Token + Token + Heartbeat + Join;
 

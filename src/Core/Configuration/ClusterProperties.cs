@@ -70,7 +70,9 @@ public sealed record ClusterProperties(
     /// <summary>How long a shutdown lock lasts; zero for no limit.</summary>
     public TimeSpan ShutdownLockLimit { get; init; }
 
-    /// <summary><c>initial-cluster-state: existing</c>: nodes with empty stores never found a cluster.</summary>
+    /// <summary>
+    /// <c>initial-cluster-state: existing</c>: nodes with empty stores wait to join, and never create a new cluster.
+    /// </summary>
     public bool IsFounded { get; init; }
 
     /// <summary>How long the half of a split with the less important resources waits before it fences.</summary>
@@ -81,7 +83,9 @@ public sealed record ClusterProperties(
     /// </summary>
     internal TimeSpan FenceLoopWindow { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long a node has a slow disk or bad links before resources avoid it; zero for never.</summary>
+    /// <summary>
+    /// How long a node must be degraded, by a slow disk or bad links, before resources avoid it; zero for never.
+    /// </summary>
     public TimeSpan SickNodeHandover { get; init; }
 
     /// <summary>Whether a node that notices a fault of its own lets a healthy peer fence first.</summary>

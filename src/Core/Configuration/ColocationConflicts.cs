@@ -13,6 +13,7 @@ namespace Ocf.Configuration;
 internal sealed class ColocationConflicts(
     ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groups)
 {
+    /// <summary>The node attribute that holds the node's name. A colocation compares it by default.</summary>
     private const string SameNode = "#uname";
 
     // The graphs that have been built, by certainty and node attribute.
@@ -25,10 +26,14 @@ internal sealed class ColocationConflicts(
                 yield return found;
         // A node has one instance and an instance has one role, so the promoted and unpromoted roles are always apart.
         foreach (var each in cluster.Colocations.Where(each => Joins(each, SameNode)))
+        {
             foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
-                if (role == Role.Unpromoted && groups.GetValueOrDefault(id) is { Instance: null }
-                    && Find(new(PlaceOf(id, role), PlaceOf(id, Role.Promoted), EdgeOf(each).Cause), SameNode) is { } it)
-                    yield return it;
+            {
+                if (role != Role.Unpromoted || groups.GetValueOrDefault(id) is not { Instance: null }) continue;
+                var apart = new ConstraintEdge(PlaceOf(id, role), PlaceOf(id, Role.Promoted), EdgeOf(each).Cause);
+                if (Find(apart, SameNode) is { } it) yield return it;
+            }
+        }
     }
 
     /// <summary>
@@ -42,8 +47,11 @@ internal sealed class ColocationConflicts(
     /// Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one,
     /// else null. The uncertain graph includes the certain one, so it is searched first.
     /// </summary>
-    private ConstraintConflict? Find(ConstraintEdge apart, string attribute) =>
-        Find(apart, attribute, isCertain: false) is { } found ? Find(apart, attribute, isCertain: true) ?? found : null;
+    private ConstraintConflict? Find(ConstraintEdge apart, string attribute)
+    {
+        if (Find(apart, attribute, isCertain: false) is not { } found) return null;
+        return Find(apart, attribute, isCertain: true) ?? found;
+    }
 
     private ConstraintConflict? Find(ConstraintEdge apart, string attribute, bool isCertain)
     {
@@ -65,6 +73,7 @@ internal sealed class ColocationConflicts(
 
     private IEnumerable<ConstraintEdge> EdgesOf(string attribute, bool isCertain)
     {
+        // An instance in either role is also an instance of the resource.
         foreach (var group in cluster.Groups.Where(group => group is { IsPromotable: true, Instance: null }))
         {
             yield return new(PlaceOf(group.Id, Role.Promoted), group.Id);

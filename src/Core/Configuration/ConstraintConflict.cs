@@ -46,7 +46,9 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
     public static string NameOf(ColocationConstraint colocation) =>
         $"the colocation '{colocation.Id}'{(colocation.Score < 0 ? " at -INFINITY" : "")}";
 
-    /// <summary>Names the other parts of a contradiction.</summary>
+    /// <summary>
+    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="own"/> name.
+    /// </summary>
     public static string List(IEnumerable<string> causes, string own)
     {
         var others = new SortedSet<string>(causes.Where(each => each != "" && each != own), StringComparer.Ordinal);

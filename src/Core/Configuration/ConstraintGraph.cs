@@ -76,6 +76,7 @@ internal sealed class ConstraintGraph
     private SortedSet<string> SourcesOf(string name) => At(name).Root.Sources ??=
         new(WaysTo(At(name)).Keys.Select(each => At(each).Root.Name), StringComparer.Ordinal);
 
+    /// <summary>Returns the vertex with that name, and adds it if it is new.</summary>
     private Vertex At(string name)
     {
         if (_vertices.TryGetValue(name, out var known)) return known;
@@ -84,6 +85,9 @@ internal sealed class ConstraintGraph
         return added;
     }
 
+    /// <summary>
+    /// Kosaraju's first pass: a depth-first search. The vertex that finishes last is on top of the returned stack.
+    /// </summary>
     private Stack<Vertex> ReversePostorder()
     {
         var finished = new Stack<Vertex>();

@@ -75,9 +75,15 @@ public sealed record FencingDevice(
     public TimeSpan LongestDelay => Delays.Concat(TargetDelays).Append(DelayMax).Max();
 
     /// <summary>How long the agent sleeps before it switches a node off. That counts against its timeout.</summary>
-    internal TimeSpan AgentDelay => TimeSpan.FromSeconds(ushort.TryParse(
-        Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
-        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
+    internal TimeSpan AgentDelay
+    {
+        get
+        {
+            var text = Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s');
+            if (!ushort.TryParse(text, CultureInfo.InvariantCulture, out var seconds)) return TimeSpan.Zero;
+            return TimeSpan.FromSeconds((long)seconds);
+        }
+    }
 
     /// <summary>Whether a node fenced by this device keeps running, and must be unfenced later.</summary>
     public bool LeavesPower => Cuts != FencingScope.Power;
@@ -89,12 +95,17 @@ public sealed record FencingDevice(
     /// Whether the cluster recovers the resource from a node that this device has fenced. That follows from what the
     /// configuration declares; <see cref="Stops"/> tells whether the resource is really stopped.
     /// </summary>
-    public bool Covers(Resource resource) => (Resources.Count == 0 || Resources.Contains(resource.Id)) && Cuts switch
+    public bool Covers(Resource resource)
     {
-        FencingScope.Network => resource.Requires != Requirement.Fencing,
-        FencingScope.Storage => resource.Requires == Requirement.Unfencing,
-        _ => true,
-    };
+        var isListed = Resources.Count == 0 || Resources.Contains(resource.Id);
+        if (!isListed) return false;
+        return Cuts switch
+        {
+            FencingScope.Network => resource.Requires != Requirement.Fencing,
+            FencingScope.Storage => resource.Requires == Requirement.Unfencing,
+            _ => true,
+        };
+    }
 
     /// <summary>
     /// Whether the resource really stops on a node that this device has fenced. Storage fencing does not stop an

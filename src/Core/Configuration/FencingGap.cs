@@ -16,6 +16,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
             .Where(level => level.Switches.Any(device => device.Cuts == FencingScope.Storage))
             .DistinctBy(level => level.Id).ToList();
         if (storageLevels.Count == 0) return [];
+        // A resource that already runs on all its allowed nodes is not started elsewhere, but it may be promoted there.
         return from resource in cluster.Resources
                where resource.IsAddress || resource.HasLocalData
                where resource.MaxActive < CountAllowedNodes(cluster, resource) || resource.IsPromotable
@@ -34,6 +35,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
         return cluster.AllNodes.Where(node => scores.ElementAtOrDefault(node.Index) > Score.MinusInfinity).Count;
     }
 
+    /// <summary>Whether the cluster recovers the resource after this level, although no device stops it.</summary>
     private static bool OnlySeemsToStop(FencingLevel level, Resource resource) =>
         level.Switches.Any(device => device.Covers(resource)) && !level.Switches.Any(device => device.Stops(resource));
 }

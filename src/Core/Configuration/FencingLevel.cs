@@ -28,7 +28,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// <summary>How long each step may take: all devices work at the same time.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
-    /// <summary>How long the guards, the cut and its confirmation may take together.</summary>
+    /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
     internal TimeSpan AttemptTimeout => Guards.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
 
     /// <summary>

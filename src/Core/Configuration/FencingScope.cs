@@ -37,10 +37,13 @@ public static class FencingScopes
         ["sim:storage", "fence_scsi", "fence_mpath", "fence_brocade", "fence_cisco_mds", "fence_sanbox2"];
 
     /// <summary>Returns the scope of an agent's devices if the agent is known; else power.</summary>
-    public static FencingScope Of(string agent) =>
-        StorageAgents.Contains(agent) ? FencingScope.Storage
-        : agent is "sim:network" or "fence_ifmib" ? FencingScope.Network
-        : FencingScope.Power;
+    public static FencingScope Of(string agent)
+    {
+        if (StorageAgents.Contains(agent)) return FencingScope.Storage;
+        if (agent is "sim:network" or "fence_ifmib") return FencingScope.Network;
+        return FencingScope.Power;
+    }
 
+    /// <summary>Whether the agent fences by SCSI persistent reservations on a shared disk.</summary>
     internal static bool UsesReservations(string agent) => agent is "fence_scsi" or "fence_mpath";
 }

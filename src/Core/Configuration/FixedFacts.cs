@@ -24,8 +24,10 @@ public static class FixedFacts
     /// <summary>
     /// Whether the location constraint applies to the node, by its name or by a rule over these attributes.
     /// </summary>
-    internal static bool Fit(LocationConstraint location, NodeConfiguration node) => location.Rules is [var rule]
+    internal static bool Fit(LocationConstraint location, NodeConfiguration node)
+    {
+        if (location.Rules is not [var rule]) return location.Node == node.Name;
         // The rule uses only these attributes, so the date that the context gets does not matter.
-        ? new RuleContext(0) { NodeAttributes = Of(node) }.Holds(rule)
-        : location.Node == node.Name;
+        return new RuleContext(0) { NodeAttributes = Of(node) }.Holds(rule);
+    }
 }

@@ -12,6 +12,7 @@ namespace Ocf.Configuration;
 /// </remarks>
 public interface ITieBreaker
 {
+    /// <summary>Answers whether that half of an exact tie should have quorum.</summary>
     /// <param name="half">Voters with exactly half of the votes.</param>
     /// <param name="others">The remaining voters.</param>
     QuorumAnswer Decide(NodeSet half, NodeSet others);

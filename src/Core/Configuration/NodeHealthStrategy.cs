@@ -37,6 +37,7 @@ public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
         ("node-health-green", Green),
     ];
 
+    /// <summary>Reads the four scores from the cluster's properties.</summary>
     /// <param name="score">Returns the value of the named property, or else the default that it is passed.</param>
     public static HealthScores Read(Func<string, int, int> score)
     {
@@ -55,6 +56,7 @@ public static class NodeHealthStrategies
         ("custom", NodeHealthStrategy.Custom),
     ];
 
+    /// <summary>Returns the strategy's name in the cluster file.</summary>
     public static string Word(this NodeHealthStrategy strategy) => All.First(each => each.Strategy == strategy).Word;
 
     /// <summary>Whether the strategy uses the named property of <see cref="HealthScores"/>.</summary>

@@ -30,6 +30,10 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
         }
     }
 
+    /// <summary>
+    /// Returns the edges that a group implies: the order of its members, and the order of each member's own actions. An
+    /// edge from A to B means that action A comes before action B.
+    /// </summary>
     private static IEnumerable<ConstraintEdge> EdgesOf(ResourceGroup group, bool isCertain)
     {
         var cause = $"the order of the group '{group.Id}'";
@@ -51,6 +55,7 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
         }
     }
 
+    /// <summary>Returns the conflict if an edge of the order lies on a cycle of the graph; else null.</summary>
     private ConstraintConflict? Find(OrderConstraint order, ConstraintGraph graph, bool isCertain)
     {
         if (EdgesOf(order).FirstOrDefault(each => graph.AreConnected(each.From, each.To)) is not { } edge) return null;
@@ -61,9 +66,12 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
             + $"wait for each other{when}, and could not stop or fail over; remove or reverse one order");
     }
 
-    private ConstraintGraph GraphOf(bool isCertain) => new(
-        cluster.Groups.SelectMany(group => EdgesOf(group, isCertain)).Concat(
-            cluster.Orders.Where(order => !isCertain || order.Kind == OrderKind.Mandatory).SelectMany(EdgesOf)));
+    private ConstraintGraph GraphOf(bool isCertain)
+    {
+        var groupEdges = cluster.Groups.SelectMany(group => EdgesOf(group, isCertain));
+        var orders = cluster.Orders.Where(order => !isCertain || order.Kind == OrderKind.Mandatory);
+        return new(groupEdges.Concat(orders.SelectMany(EdgesOf)));
+    }
 
     private IEnumerable<ConstraintEdge> EdgesOf(OrderConstraint order)
     {

@@ -4,7 +4,7 @@ namespace Ocf.Configuration;
 
 /// <summary>
 /// Gives one node of a pair a head start in the fencing race. After a split both nodes fence each other (paper 4.4.3).
-/// If the cluster file has no delay that decides the race, the first node gets the lead
+/// If the cluster file has no delay that decides the race, the first node gets the head start
 /// (a-pair-without-a-delay-does-not-switch-itself-off).
 /// </summary>
 internal static class PairLead
@@ -12,7 +12,9 @@ internal static class PairLead
     /// <summary>The time within which a typical power switch acts.</summary>
     private static readonly TimeSpan SwitchingTime = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns the first node's lead; zero if the cluster is not a pair, or has a configured delay.</summary>
+    /// <summary>
+    /// Returns the first node's head start; zero if the cluster is not a pair, or has a configured delay.
+    /// </summary>
     public static TimeSpan Of(ClusterConfiguration cluster)
     {
         if (!PairRules.HalfHasQuorum(cluster) || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
@@ -22,8 +24,8 @@ internal static class PairLead
     }
 
     /// <summary>
-    /// Returns the shortest lead that decides a race. One node may notice the loss a token earlier than the other, and
-    /// the loser must read its poison pill before it writes one.
+    /// Returns the shortest head start that decides a race. One node may notice the loss a token earlier than the
+    /// other, and the loser must read its poison pill before it writes one.
     /// </summary>
     public static TimeSpan Least(ClusterConfiguration cluster) =>
         cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
@@ -44,6 +46,7 @@ internal static class PairLead
         return DelayOf(devices, first, second) == DelayOf(devices, second, first);
     }
 
+    /// <summary>Returns the longest fixed delay among the devices by which one node fences the other.</summary>
     private static TimeSpan DelayOf(List<FencingDevice> devices, NodeId fencer, NodeId target) => (
         from device in devices
         where device.Targets.Contains(target)

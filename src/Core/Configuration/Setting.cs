@@ -38,6 +38,9 @@ public readonly partial record struct Setting(
     private bool IsOfAlert =>
         Path.Split('.') is ["alerts", _, .., "params" or "recipients", var name] && !ParameterName.IsFromFile(name);
 
-    public int CompareTo(Setting other) =>
-        IsVital != other.IsVital ? (IsVital ? -1 : 1) : string.CompareOrdinal(Path, other.Path);
+    public int CompareTo(Setting other)
+    {
+        if (IsVital != other.IsVital) return IsVital ? -1 : 1;
+        return string.CompareOrdinal(Path, other.Path);
+    }
 }

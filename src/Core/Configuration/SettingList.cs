@@ -48,7 +48,7 @@ public sealed class SettingList
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
-        Hash = HashOf(isVital: true) << LesserBits | HashOf(isVital: false) >> (64 - LesserBits);
+        Hash = (HashOf(isVital: true) << LesserBits) | (HashOf(isVital: false) >> (64 - LesserBits));
     }
 
     public IReadOnlyList<Setting> All => _settings;
@@ -106,6 +106,7 @@ public sealed class SettingList
         ? text
         : $"{text.AsSpan(0, MaxLength)}... ({text.Length} characters, {Hashed(hash: 0, text):x16})";
 
+    /// <summary>Adds the text to an FNV-1a hash, followed by a newline that separates it from the next text.</summary>
     private static ulong Hashed(ulong hash, string text)
     {
         foreach (var letter in text) hash = unchecked((hash ^ letter) * FnvPrime);

@@ -19,6 +19,7 @@ internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, Cl
 internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 {
     private readonly KnownStandings _standings = new();
+
     // Whether fencing has reported at all. Without fencing there are no standings to wait for.
     private bool _hasFencing;
     private long _lastId;

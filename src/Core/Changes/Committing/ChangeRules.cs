@@ -154,7 +154,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         ConstraintConflict.AddedBy(_now, next).Take(ChangeDecided.MaxListed)
             .Select(each => new Objection(each.Explain(), CanBeForced: !each.IsCertain));
 
-    /// <summary>Objects if a node's number, name or kind would change, or its number would go to another node.</summary>
+    /// <summary>Objects if a node's number, spelling or kind would change, or another would get its number.</summary>
     private IEnumerable<Objection> JudgeNumbers()
     {
         foreach (var node in next.AllNodes)

@@ -126,7 +126,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
             ProcedureState.Refused => ChangeOutcome.Refused,
             _ => ChangeOutcome.Unknown,
         };
-        IReadOnlyList<Objection> objections = ended.Remarks;
+        var objections = ended.Remarks;
         if (ended.State == ProcedureState.Abandoned)
             objections =
                 [new($"the removal was given up; start {ended.Goal.Name} again if it has left"), .. ended.Remarks];

@@ -64,9 +64,7 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
     {
         if (!_active.IsEmpty)
             _active = (_active - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
-        var hasRevision = context.Revision >= _storedRevision;
-        var hasTriedRevision = follower.Newest >= _storedRevision && follower.IsAtRest;
-        _hasApplied |= _wasCurrent && (hasRevision || hasTriedRevision);
+        _hasApplied |= _wasCurrent && HasFinishedWithStoredRevision();
         var waitsForRemoved = !_active.IsEmpty || now < _listensUntil;
         if (waitsForRemoved && _timer == 0)
         {
@@ -77,6 +75,10 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
         if (isHeld != _isHeld) effects.Raise(new StartsHeld(isHeld));
         _isHeld = isHeld;
     }
+
+    /// <summary>Whether the node runs the stored revision, or knows it and can get no further with it alone.</summary>
+    private bool HasFinishedWithStoredRevision() =>
+        context.Revision >= _storedRevision || (follower.Newest >= _storedRevision && follower.IsAtRest);
 
     /// <summary>
     /// Notes the newest stored revision, and starts listening for removed nodes for one token. The network delivers a
