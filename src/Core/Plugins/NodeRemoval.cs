@@ -14,7 +14,7 @@ namespace Ocf.Plugins;
 /// <param name="tell">Gives the node a command before its next step.</param>
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
-    // The removed nodes that the membership was last asked to exclude from its views.
+    // The nodes that were last announced in NodesDismissed, which no view may admit any more.
     private NodeSet _dismissed;
 
     private View? View => stack.Context.IsRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;

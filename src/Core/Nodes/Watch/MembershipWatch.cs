@@ -108,10 +108,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
         foreach (var watcher in _watchers) effects.Answer(watcher, response, isLast: false);
     }
 
-    /// <summary>
-    /// Returns the members of a view. An unchanged view reuses the previous list, because the answers compare their
-    /// lists by reference.
-    /// </summary>
+    /// <summary>Returns the members of a view, reusing the previous list if the view is unchanged.</summary>
     private IReadOnlyList<MemberTold> MembersOf(View view)
     {
         Invariant.That(configuration.MemberNodes.Contains(view.Nodes));

@@ -17,7 +17,7 @@ internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
     private bool IsQuorate => decided?.Quorate == true;
 
     /// <summary>
-    /// Whether the members are still storing new quorum rules: no target is chosen yet, or an electorate other than
+    /// Whether the quorum rules are still changing: the members' configurations differ, or an electorate other than
     /// the reachable target is in force.
     /// </summary>
     private bool IsChanging => IsQuorate && _builtIn?.Quorum is { } quorum

@@ -63,7 +63,8 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
     /// </summary>
     public void OnFounded(PartitionReport other, Effects effects)
     {
-        if (!IsRecoveryOfThisHistory(other) || IsSuperseded) return;
+        var isKin = IsRecoveryOfThisHistory(other);
+        if (!isKin || IsSuperseded) return;
         var generation = Record.Ledger.Generation;
         var parent = other.Provenance?.Parent;
         var founders = generation == parent ? other.Members : NodeSet.Empty;

@@ -7,9 +7,11 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 {
+    // The plan's actions by instance and task. A one-time monitor is filed under the task "probe".
     private readonly ILookup<(Instance?, string), ClusterAction> _steps = plan.ToLookup(
         each => (each.Instance, each is { Task: "monitor", IntervalMs: 0 } ? "probe" : each.Task));
 
+    /// <summary>Adds the edges within each resource, for each order constraint, and on each node.</summary>
     public void Add(OrderReader constraints)
     {
         foreach (var resource in state.Resources) AddWithin(resource);
@@ -35,25 +37,38 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         if (resource.IsPrimitive) AddOfPrimitive(resource);
         else if (resource is { Clone: not null, Definition.IsImplied: true })
             OrderOnNodes([.. resource.Children.SelectMany(each => Of(each.Lead, "probe"))], Of(resource, "start"));
-        else if (resource.Kind != ResourceKind.Bundle && state.Has(Quirk.ChangesInPhases))
-        {
-            var stops = Of(resource, "stop");
-            Order(Of(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FencesFor)), stops);
-            Order(Of(resource, "demote", "stop"), Of(resource, "start"));
-            Order(Of(resource, "start"), Of(resource, "promote"));
-            if (resource.Clone is not null) Order(Of(resource, "probe"), Of(resource, "start"));
-            if (resource.Clone is { Notifies: true }) Order(Of(resource, "start", "promote"), Of(resource, "monitor"));
-        }
+        else if (resource.Kind != ResourceKind.Bundle && state.Has(Quirk.ChangesInPhases)) OrderPhases(resource);
 
-        if (resource is { Clone: not null, Definition.IsImplied: false } && state.Has(Quirk.InstancesTakeTurns)
-            && (resource.Settings.IsOrdered ?? resource.Parent is not null))
-            foreach (var task in (string[])["start", "promote", "stop", "demote"])
-                Chain((task is "start" or "promote" ? resource.Children : Enumerable.Reverse(resource.Children))
-                    .Select(each => Of(each, task)));
+        var takesTurns = resource is { Clone: not null, Definition.IsImplied: false }
+            && state.Has(Quirk.InstancesTakeTurns) && (resource.Settings.IsOrdered ?? resource.Parent is not null);
+        if (takesTurns) OrderInstancesInSequence(resource);
+
+        // Mandatory anti-colocations.
         foreach (var each in resource.Primaries.Where(each => each.Score <= Score.MinusInfinity))
         {
             KeepApart(resource, each.DependentRole, each.Primary, each.PrimaryRole);
             KeepApart(each.Primary, each.PrimaryRole, resource, each.DependentRole);
+        }
+    }
+
+    /// <summary>Makes all members of a group or clone finish one phase, such as stopping, before the next.</summary>
+    private void OrderPhases(Instance resource)
+    {
+        var stops = Of(resource, "stop");
+        Order(Of(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FencesFor)), stops);
+        Order(Of(resource, "demote", "stop"), Of(resource, "start"));
+        Order(Of(resource, "start"), Of(resource, "promote"));
+        if (resource.Clone is not null) Order(Of(resource, "probe"), Of(resource, "start"));
+        if (resource.Clone is { Notifies: true }) Order(Of(resource, "start", "promote"), Of(resource, "monitor"));
+    }
+
+    /// <summary>Starts and promotes a clone's instances one by one, and stops and demotes them in reverse.</summary>
+    private void OrderInstancesInSequence(Instance resource)
+    {
+        foreach (var task in (string[])["start", "promote", "stop", "demote"])
+        {
+            var instances = task is "start" or "promote" ? resource.Children : Enumerable.Reverse(resource.Children);
+            Chain(instances.Select(each => Of(each, task)));
         }
     }
 
@@ -82,9 +97,12 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 
     private void AddOn(Node node, ILookup<string, ClusterAction> here)
     {
+        // The task "on" unfences the node.
         Order(here["stop"], [.. here["on"]]);
         if (state.Options.CountsCapacity && state.Has(Quirk.CapacityIsFreedFirst))
             Order(here["stop"], [.. here["start"].SelectMany(start => Of(start.Instance, "start", "migrate_to"))]);
+
+        // The remaining edges concern a remote or guest node and its connection.
         if (node.Connection is not { } connection) return;
         Order(Of(connection, "start"), [.. here["monitor"]]);
         Order(Of(connection, "stop"), Of(connection.Container, "start"));
@@ -102,14 +120,21 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     /// Orders the fencing or shutdown of the coordinator after that of the other nodes. If serial, the others are also
     /// ordered among themselves, by name.
     /// </summary>
-    private void EndCoordinatorLast(string task, bool isSerial) => Chain(_steps[(null, task)]
-        .Where(each => !each.IsPseudo).OrderBy(each => each.Node?.Name, StringComparer.Ordinal)
-        .GroupBy(each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null))
-        .OrderBy(turn => turn.Key.IsLast).Select(turn => turn.ToArray()));
+    private void EndCoordinatorLast(string task, bool isSerial)
+    {
+        var actions = _steps[(null, task)].Where(each => !each.IsPseudo)
+            .OrderBy(each => each.Node?.Name, StringComparer.Ordinal);
+
+        // The actions of one batch may run in parallel. If serial, each action is a batch of its own.
+        var batches = actions.GroupBy(
+            each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null));
+        Chain(batches.OrderBy(turn => turn.Key.IsLast).Select(turn => turn.ToArray()));
+    }
 
     private IEnumerable<ClusterAction> FencesFor(ClusterAction stop) =>
         _steps[(null, state.Options.FencingAction)].Where(fence => fence.Node == stop.Node);
 
+    /// <summary>Returns the planned actions with any of these tasks, for all primitives in a resource.</summary>
     private ClusterAction[] Of(Instance? resource, params string[] tasks) =>
         [.. (resource?.Primitives ?? []).SelectMany(each => tasks.SelectMany(task => _steps[(each, task)]))];
 
@@ -120,6 +145,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         foreach (var (firsts, thens) in taken.Zip(taken.Skip(1))) Order(firsts, thens);
     }
 
+    /// <summary>Orders each earlier action before the later ones that run on the same node.</summary>
     private static void OrderOnNodes(ClusterAction[] firsts, ClusterAction[] thens) =>
         Array.ForEach(thens, then => Order(firsts.Where(first => first.Node == then.Node), [then]));
 

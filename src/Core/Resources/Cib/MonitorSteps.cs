@@ -13,6 +13,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
     private readonly ParameterChanges _changes = new(state);
 
+    /// <summary>Adds the monitors that one primitive needs after the plan, and cancels the others.</summary>
     public void Add(ResourceSteps steps)
     {
         var instance = steps.Instance;
@@ -47,9 +48,14 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
         if (instance.NextRole <= Role.Stopped || instance.IsOrphan) return;
         foreach (var active in instance.RunningOn)
-            if (active is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
-                && (active.IsRemote || !active.IsShuttingDown))
-                Cancel(instance, active, active != (instance.Target ?? node), isLeftAlone ? Role.Unknown : role);
+        {
+            var isUsable = active is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
+                && (active.IsRemote || !active.IsShuttingDown);
+            if (!isUsable) continue;
+            var stopsHere = active != (instance.Target ?? node);
+            Cancel(instance, active, stopsHere, isLeftAlone ? Role.Unknown : role);
+        }
+
         Invariant.That(node is null || instance.IsPrimitive);
     }
 
@@ -60,6 +66,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     private bool IsReconnected(Node node) => !node.IsOnline
         || (node.Connection is { } way && table.Of(way) is { Start.IsPlanned: true, IsMigrating: false });
 
+    /// <summary>Returns the node on which the resource keeps running; null if it stops or runs nowhere.</summary>
     private static Node? Staying(ResourceSteps steps)
     {
         Invariant.That(steps.Instance.IsPrimitive);
@@ -76,6 +83,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         var instance => instance.NextRole,
     };
 
+    /// <summary>Whether a monitor applies to a role. One without a role applies to all but the promoted role.</summary>
     private static bool Fits(Role wanted, Role role) => wanted == Role.Unknown ? role != Role.Promoted : wanted == role;
 
     private static bool IsRecorded(Instance instance, Node node, long interval)
@@ -89,6 +97,10 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         return false;
     }
 
+    /// <summary>
+    /// Whether the node already runs the monitor with this interval, and need not restart it because of changed
+    /// parameters or an expired failure.
+    /// </summary>
     private bool IsUpToDate(Instance instance, Node node, long interval)
     {
         Invariant.That(interval > 0);
@@ -107,7 +119,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
     /// <summary>
     /// Returns the call number of the operation that put a resource in its current state, which ended all earlier
-    /// monitors.
+    /// monitors. With <paramref name="inAnyRole"/>, promotions and demotions do not count.
     /// </summary>
     private static int LastChange(Instance instance, Node node, bool inAnyRole)
     {
@@ -129,7 +141,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
     /// <summary>
     /// Cancels the monitors on a node that are no longer wanted. If the resource stops there, its configured monitors
-    /// end with it and need no cancellation.
+    /// end with it and need no cancellation. With the role <c>Unknown</c>, no monitor is wanted.
     /// </summary>
     private void Cancel(Instance instance, Node node, bool ends, Role role)
     {
@@ -159,6 +171,10 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         }
     }
 
+    /// <summary>
+    /// Starts a monitor for the stopped role on each node where the resource will not run, and cancels it on the node
+    /// where it will.
+    /// </summary>
     private void WatchElsewhere(ResourceSteps steps, OperationDefinition operation, Node? active)
     {
         var instance = steps.Instance;

@@ -5,6 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Computes the role and the nodes of every resource once all planned steps have succeeded.</summary>
 internal sealed class Outcome(ClusterState state, Transition transition)
 {
+    /// <summary>Returns the final placement of each listed primitive, and of each replica of a bundle.</summary>
     public IReadOnlyList<PlacedResource> Resources()
     {
         var placed = new List<PlacedResource>(state.Primitives.Length);
@@ -26,7 +27,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         }
 
         // A resource is stopped exactly if it has no node.
-        Invariant.That(placed.TrueForAll(each => each.Role == Role.Stopped == (each.Nodes.Count == 0)));
+        Invariant.That(placed.TrueForAll(each => (each.Role == Role.Stopped) == (each.Nodes.Count == 0)));
         return placed;
     }
 
@@ -74,11 +75,14 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     {
         var steps = transition.Steps.Of(instance);
         var nodes = Array.ConvertAll(transition.NodesAfter(instance), node => node.Name);
-        var role = nodes.Length == 0 ? Role.Stopped
-            : steps.Promote is { IsPlanned: true } ? Role.Promoted
-            : steps.Start is { IsPlanned: true } ? instance.ActiveRole
-            : steps.Demotes.Any(demote => demote.IsPlanned) ? Role.Unpromoted
-            : instance.Role;
+        var role = nodes.Length == 0 ? Role.Stopped : GetActiveRoleAfter(instance, steps);
         return new PlacedResource(instance.Id, instance.Definition.Id, instance.EnclosingClone?.Id, role, nodes);
+    }
+
+    private static Role GetActiveRoleAfter(Instance instance, ResourceSteps steps)
+    {
+        if (steps.Promote is { IsPlanned: true }) return Role.Promoted;
+        if (steps.Start is { IsPlanned: true }) return instance.ActiveRole;
+        return steps.Demotes.Any(demote => demote.IsPlanned) ? Role.Unpromoted : instance.Role;
     }
 }

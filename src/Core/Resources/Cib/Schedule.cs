@@ -35,4 +35,5 @@ public sealed record PlannedAction(
     string Reason,
     IReadOnlyList<int> After);
 
+/// <summary>How strongly a resource prefers a node. Minus infinity means that it must not run there.</summary>
 public sealed record PlacementScore(string Resource, string Node, int Score);

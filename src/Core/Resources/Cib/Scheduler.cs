@@ -8,15 +8,17 @@ namespace Ocf.Resources.Scheduling;
 /// <remarks>
 /// This folder plans for a Pacemaker CIB with the placement and ordering code that clusters use. <c>Scheduler</c> is
 /// the entry point, and returns a <c>Schedule</c>. <c>MonitorSteps</c>, <c>NotificationSteps</c>, <c>UnfencingSteps</c>
-/// and <c>ImpliedOrders</c> add the steps and orders that only such a plan has. <c>Outcome</c> computes the final
-/// state.
+/// and <c>ImpliedOrders</c> add the steps and orders that only such a plan has. <see cref="Outcome"/> computes the
+/// final state.
 /// </remarks>
 public static class Scheduler
 {
     public static Schedule Plan(SchedulerInput input) => Plan(input, _ => input.IsOfPacemaker);
 
+    /// <summary>Computes the plan. <paramref name="quirks"/> says which of Pacemaker's quirks to imitate.</summary>
     internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> quirks)
     {
+        // Derive the current state from the configuration and the status.
         var state = new ClusterState(input) { Has = quirks, PromotionScoreOf = PromotionScoreOf };
         var (nodes, resources) = Expansion.Of(input);
         new NodeReader(state).Read(nodes);
@@ -24,6 +26,8 @@ public static class Scheduler
         tree.Build(resources);
         RemoteNodes.Connect(state);
         new HistoryReader(state, tree).Read();
+
+        // Score the nodes, and choose one for each resource.
         new Preferences(state).Apply();
         new FailureLimits(state).Apply();
         new TicketRules(state).Apply();
@@ -33,6 +37,8 @@ public static class Scheduler
         foreach (var each in state.Primitives)
             if (each.Target is { } node && each.RunningOn.Contains(node))
                 each.Change = changes.Of(each, node);
+
+        // Plan and order the actions.
         var transition = TransitionOf(state);
         var ordered = ExecutionOrder.Of(transition.Graph);
         var outcome = new Outcome(state, transition);
@@ -45,6 +51,7 @@ public static class Scheduler
         };
     }
 
+    /// <summary>Reads an instance's promotion score from the node's attributes; null if it has none.</summary>
     private static int? PromotionScoreOf(Instance instance, Node node)
     {
         // A reserved node is a bundle's container. Its agent may store attributes on the node that hosts the container.

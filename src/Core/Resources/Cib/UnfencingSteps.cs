@@ -9,8 +9,10 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
 {
     public void Add()
     {
-        if (!state.Options.FencingEnabled
-            || !Array.Exists(state.Primitives, each => Unfences(each) || each.Meta["requires"] == "unfencing")) return;
+        if (!state.Options.FencingEnabled) return;
+        var usesUnfencing =
+            Array.Exists(state.Primitives, each => Unfences(each) || each.Meta["requires"] == "unfencing");
+        if (!usesUnfencing) return;
         var devices = Array.FindAll(state.Primitives, Unfences);
         var hasChanged = Array.Exists(devices, HasOtherAgent);
         var waiting = graph.Actions.FindAll(Waits);

@@ -50,28 +50,37 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     public static CopyStep GiveUp(CopyInput input) =>
         input.Age < ShortestAttempt ? new CopyStep.Wait() : new CopyStep.Decline();
 
+    /// <summary>Returns the candidate's next step. The keeper calls this again after each step.</summary>
     public CopyStep Decide()
     {
         var isOwn = Record.Attempt == input.Attempt;
         if (isOwn && !Record.IsElecting) return BecomePrimary();
+
+        // Give up if the reachable copies cannot elect this one, unless an operator has forced it.
         var isHopeless = Record.Forced != input.Self
             && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
         // An attempt holds up other actions on its instance, so it must end.
         var isOverdue = input.IsStandstill || input.Age >= input.PromotionTimeout - PromotionMargin;
         if (isHopeless || isOverdue || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
-        // Open the election.
+
+        // Open the election, unless this attempt has already done so.
         if (!isOwn)
             return new CopyStep.Commit(
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
 
+
         // This copy counts as having answered, because it is frozen (its WAL can no longer grow) before it wins.
         var answered = Reachable.Where(_state.HasAnswered) + input.Self;
+
+        // After the timeout, a forced candidate that is not streaming gives up on the WAL of copies that are ahead.
         if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
             answered -= answered.Where(IsAhead);
         var usable = Succession.WithinReach(_state, answered, input.Self);
         var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
         if (input.Age >= AnswerTimeout && Record.Forced != input.Self && IsAnotherBetter(answered, usable))
             return GiveUp(input);
+
+        // Wait for more answers. Even a forced candidate waits a while if running copies could complete a proof.
         var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Where(_state.Runs));
         var lacksProof = !IsProof(usable) && (!isForced || mayGetProof);
         if (lacksProof || AwaitsOptionalAnswer(input.Age, usable)) return Freeze() ?? new CopyStep.Wait();
@@ -103,7 +112,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
             : new CopyStep.Commit(Record with { Timeline = Local.Position.Timeline + 1 });
     }
 
-    /// <summary>The highest timeline that the record has given out, or that a copy of this database knows.</summary>
+    /// <summary>The highest timeline that the record has assigned, or that a copy of this database knows.</summary>
     private int UsedTimeline => _state.Reports.Where(each => each.Copy.System == Local.System)
         .Select(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline)).Append(Record.Timeline).Max();
 
@@ -150,6 +159,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// </summary>
     private CopyStep CatchUp(NodeSet answered, bool isForced)
     {
+        // Without a record of this database, the copies' timelines cannot be checked against an assigned one.
         var isAdopted = Record.Primary is null || Record.IsForeign(Local);
         CopyReport[] others =
         [
@@ -181,12 +191,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         var awaited = others.Where(each => !input.NeverSync.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
-        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous
-        // failover. Otherwise the previous primary, or else the previous holders, have every write.
-        IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
-            : isForced || Record.Near.Count > 0 ? []
-            : Record.Primary is { } previous && previous.Node != input.Self ? new[] { previous }
-            : Record.Holders;
+        var complete = FindCompleteCopies(level, isForced);
         var record = Record.Procedure?.Stage == DatabaseStage.Switching ? Record.In(DatabaseStage.Following) : Record;
         var timelineStep = isForced && Record.Primary is null ? UnknownTimelines : 1;
         return record with
@@ -199,5 +204,16 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
                 ? Local.System
                 : Record.NewSystem,
         };
+    }
+
+    /// <summary>Returns other copies that together have every acknowledged write; none if that is unknown.</summary>
+    private IReadOnlyList<CopyName> FindCompleteCopies(CopyName[] level, bool isForced)
+    {
+        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous
+        // failover. Otherwise the previous primary, or else the previous holders, have every write.
+        if (level.Length > 0) return level[..1];
+        if (isForced || Record.Near.Count > 0) return [];
+        if (Record.Primary is { } previous && previous.Node != input.Self) return new[] { previous };
+        return Record.Holders;
     }
 }

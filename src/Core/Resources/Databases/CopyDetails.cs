@@ -29,10 +29,10 @@ internal sealed record CopyDetails
     /// </summary>
     public bool IsMisled { get; init; }
 
-    /// <summary>The server may connect to its upstream, and so acknowledge commits.</summary>
+    /// <summary>Whether the server may connect to its upstream, and so acknowledge commits.</summary>
     public bool IsAttached { get; init; }
 
-    /// <summary>An earlier attachment has ended without a stream, and there has been none since.</summary>
+    /// <summary>Whether an earlier attachment has ended without a stream, and there has been none since.</summary>
     public bool HasFailedToStream { get; init; }
 
     /// <summary>How long an attached standby has neither streamed nor replayed.</summary>

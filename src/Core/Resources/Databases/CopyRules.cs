@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder holds the decisions about replicated databases. <c>CopyRules</c> chooses a <c>CopyStep</c> from the
-/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and <c>Candidacy</c> cover
-/// the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures such as a restore.
+/// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and <see cref="Candidacy"/>
+/// cover the roles, and <c>ProcedureRules</c> and <c>ReplacementRules</c> cover procedures such as a restore.
 /// <c>Succession</c> decides whether an election can keep all writes.
 /// </remarks>
 internal static class CopyRules
@@ -36,6 +36,10 @@ internal static class CopyRules
         return new(input.Self, record.Election, local);
     }
 
+    /// <summary>
+    /// Returns the keeper's next step. Conditions that make the copy unsafe are handled first, and then the rules of
+    /// its role apply.
+    /// </summary>
     public static CopyStep Decide(CopyInput input)
     {
         var local = input.Local;
@@ -52,6 +56,8 @@ internal static class CopyRules
         var step = isPrimary
             ? PrimaryRules.Decide(input, state)
             : ReplacementRules.Decide(input, state) ?? StandbyRules.Decide(input, state);
+
+        // A procedure gets its turn only when the copy has nothing else to do.
         return step is CopyStep.Wait ? ProcedureRules.Decide(input, state) ?? step : step;
     }
 

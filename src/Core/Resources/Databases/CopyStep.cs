@@ -21,7 +21,7 @@ internal sealed record CopyInput(
     /// <summary>The nodes whose copies must never be synchronous standbys.</summary>
     public NodeSet NeverSync { get; init; }
 
-    /// <summary>This attempt has made no progress for too long. See <see cref="ElectionProgress"/>.</summary>
+    /// <summary>Whether this attempt has made no progress for too long. See <see cref="ElectionProgress"/>.</summary>
     public bool IsStandstill { get; init; }
 
     /// <summary>After this time the manager kills the promotion, and counts that as a failure.</summary>
@@ -59,6 +59,7 @@ internal abstract record CopyStep
     /// <summary>Starts the server as a standby without an upstream, whatever it was before.</summary>
     public sealed record Start : CopyStep;
 
+    /// <summary>Stops the server in an orderly way.</summary>
     public sealed record Stop : CopyStep;
 
     /// <summary>Stops the server at once, without its help, and drops the upstream.</summary>
@@ -106,7 +107,7 @@ internal abstract record CopyStep
     /// </summary>
     public sealed record Fetch(NodeId Node) : CopyStep;
 
-    /// <summary>Checks in the background whether this node can do its part. It changes no data.</summary>
+    /// <summary>Checks in the background, without changing data, whether this node can run the procedure.</summary>
     public sealed record Examine(DatabaseProcedure Procedure) : CopyStep;
 
     /// <summary>Begins the job that sets the data aside, and makes a <see cref="Replacement"/>.</summary>

@@ -30,7 +30,7 @@ internal enum DatabaseStage
     /// <summary>The primary has no promotion score, until the next election is won.</summary>
     Switching,
 
-    /// <summary>The procedure waits until the instances run with the parameters of the other version.</summary>
+    /// <summary>An upgrade or its undo waits until the instances run with the target version's parameters.</summary>
     Ready,
 
     /// <summary>No copy has a promotion score.</summary>
@@ -93,9 +93,15 @@ internal sealed partial record DatabaseGoal(
     /// </summary>
     public const long NoTime = Latest - 1;
 
-    public string Word => Task == DatabaseTask.Undo ? "undo-upgrade"
-        : UndoesRestore ? "undo-restore"
-        : Task.ToString().ToLowerInvariant();
+    /// <summary>The name of the goal, for messages and the status.</summary>
+    public string Word
+    {
+        get
+        {
+            if (Task == DatabaseTask.Undo) return "undo-upgrade";
+            return UndoesRestore ? "undo-restore" : Task.ToString().ToLowerInvariant();
+        }
+    }
 
     public bool UndoesRestore => Target is { Kind: RestoreTargetKind.SetAside };
 
@@ -109,10 +115,11 @@ internal sealed partial record DatabaseGoal(
     /// later stages too, because it proceeds as soon as one copy has them, and that copy may never have applied the
     /// parameters of the upgrade.
     /// </summary>
-    public ServerPlace? DueIn(DatabaseStage stage) => stage == DatabaseStage.Ready
-        || (Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done)
-            ? Place
-            : null;
+    public ServerPlace? DueIn(DatabaseStage stage)
+    {
+        var isLateUndoStage = Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done;
+        return stage == DatabaseStage.Ready || isLateUndoStage ? Place : null;
+    }
 }
 
 /// <summary>
@@ -149,8 +156,10 @@ internal sealed partial record DatabaseProcedure(
 
     public const string Cancelled = "it was cancelled";
 
+    /// <summary>Whether the procedure is still in progress.</summary>
     public bool IsOpen => Stage < DatabaseStage.Done;
 
+    /// <summary>Whether the procedure blocks elections, so that no copy may be promoted.</summary>
     public bool HoldsElections => Stage is DatabaseStage.Stopping or DatabaseStage.Working;
 
     /// <summary>Identifies this stage of this procedure.</summary>
@@ -176,7 +185,9 @@ internal sealed partial record FormerDatabase(
     /// Returns the old copies that together have every write, and so could elect a primary: the old primary, or else
     /// all holders. Returns none if a needed copy is not on one of the given nodes.
     /// </summary>
-    public IReadOnlyList<CopyName> ProofOn(NodeSet nodes) => nodes.Contains(Primary.Node) ? [Primary]
-        : Holders.All(each => nodes.Contains(each.Node)) ? Holders
-        : [];
+    public IReadOnlyList<CopyName> ProofOn(NodeSet nodes)
+    {
+        if (nodes.Contains(Primary.Node)) return [Primary];
+        return Holders.All(each => nodes.Contains(each.Node)) ? Holders : [];
+    }
 }

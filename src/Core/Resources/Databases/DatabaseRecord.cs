@@ -22,8 +22,10 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
     /// </summary>
     public const int MaxAwaited = 2;
 
+    /// <summary>The rule under which the primary acknowledges commits without any standby.</summary>
     public static SyncRule Alone { get; } = new(IsAlone: true, Awaited: []);
 
+    /// <summary>The rule under which the primary acknowledges no commit.</summary>
     public static SyncRule Never { get; } = new(IsAlone: false, Awaited: []);
 
     /// <summary>Returns a rule that awaits the first <see cref="MaxAwaited"/> of the ranked copies.</summary>
@@ -83,6 +85,7 @@ internal sealed partial record DatabaseRecord(
 
     public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
 
+    /// <summary>Returns the record with its procedure in the given stage; unchanged if there is no procedure.</summary>
     public DatabaseRecord In(DatabaseStage stage) =>
         Procedure is { } procedure ? this with { Procedure = procedure with { Stage = stage } } : this;
 

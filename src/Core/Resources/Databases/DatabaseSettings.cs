@@ -37,10 +37,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     /// <summary>The nodes for whose copies no commit waits.</summary>
     public IReadOnlyList<string> NeverSyncNames { get; init; } = [];
 
-    /// <summary>The agent can fetch WAL from an archive.</summary>
+    /// <summary>Whether the agent can fetch WAL from an archive.</summary>
     public bool HasArchive { get; init; }
 
-    /// <summary>The agent can also fetch base backups.</summary>
+    /// <summary>Whether the agent can also fetch base backups.</summary>
     public bool HasBackups { get; init; }
 
     public static DatabaseSettings Of(Resource resource) => Read(ParametersOf(resource), out _);
@@ -64,18 +64,27 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
             _ => null,
         };
         var lag = size is null ? DefaultMaxLagBytes : ParseSize(size);
-        fault = mode is null ? (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{word}'")
-            : lag is null ? (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{size}'")
-            : size is not null && mode != ReplicationMode.Async ? (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'")
-            : Has(StanzaKey) && (Has(RestoreKey) || Has(BackupKey))
-                ? (StanzaKey, $"'{StanzaKey}' stands for '{RestoreKey}' and '{BackupKey}'; give either it or them")
-            : Has(BackupKey) && !Has(RestoreKey) ? (BackupKey, $"a backup needs its WAL; give '{RestoreKey}' too")
-            : null;
+        fault = FindFault();
         return new DatabaseSettings(mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes, NamesIn(NodesKey))
         {
             NeverSyncNames = NamesIn(NeverSyncKey), HasArchive = Has(StanzaKey) || Has(RestoreKey),
             HasBackups = Has(StanzaKey) || Has(BackupKey),
         };
+
+        (string Key, string Message)? FindFault()
+        {
+            if (mode is null) return (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{word}'");
+            if (lag is null)
+                return (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{size}'");
+            if (size is not null && mode != ReplicationMode.Async)
+                return (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'");
+            if (Has(StanzaKey) && (Has(RestoreKey) || Has(BackupKey)))
+                return (
+                    StanzaKey, $"'{StanzaKey}' stands for '{RestoreKey}' and '{BackupKey}'; give either it or them");
+            if (Has(BackupKey) && !Has(RestoreKey))
+                return (BackupKey, $"a backup needs its WAL; give '{RestoreKey}' too");
+            return null;
+        }
 
         bool Has(string key) => parameter(key) is not null;
 
@@ -95,6 +104,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
         return overflows ? null : number << shift;
     }
 
+    /// <summary>Whether the named node may hold a copy.</summary>
     public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));
 
     public bool IsNeverSync(string node) => NeverSyncNames.Any(each => NodeName.Same(each, node));

@@ -54,7 +54,7 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public bool Exists(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
         && report.Name == copy && !Record.IsForeign(report.Copy);
 
-    /// <summary>Whether a keeper ran a server there when it last reported.</summary>
+    /// <summary>Whether the node's server was running when it last reported.</summary>
     public bool Runs(NodeId node) => ReportOf(node) is { Copy.Server: not ServerState.Down };
 
     /// <summary>Whether both ends report a stream from the primary to that node.</summary>
@@ -76,6 +76,8 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public ulong? LagOf(NodeId node)
     {
         if (Serving is not { Copy: var primary } || ReportOf(node) is not { } own || !Exists(own.Name)) return null;
+
+        // Prefer the primary's own figure for the stream. A replayed position of zero is unknown.
         var reached = primary.Streams.Where(each => each.Copy == own.Name)
             .Max(each => (ulong?)(each.Replayed == 0 ? each.Flushed : each.Replayed));
         return primary.Position.Lsn - Math.Min(primary.Position.Lsn, reached ?? own.Copy.Position.Lsn);

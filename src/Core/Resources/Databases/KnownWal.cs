@@ -28,7 +28,7 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
         return OfCopies(state, procedure.FormerEnd, nodes);
     }
 
-    /// <summary>The furthest copy of the present database, also if its node is offline.</summary>
+    /// <summary>Returns the WAL of the furthest copy of the present database, even if its node is offline.</summary>
     /// <param name="atLeast">A position that a copy has reported earlier.</param>
     public static KnownWal OfCopies(DatabaseState state, WalPosition atLeast, NodeSet nodes)
     {
@@ -42,7 +42,7 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     /// <summary>
     /// Returns the absent nodes whose copies may have acknowledged commits that the present ones lack. Their last
     /// reports do not show how many, so no restore can claim to reach the latest state. If the copies that had all
-    /// commits are destroyed, any other may have the most (a-restore-to-latest-waits-for-a-former-primary).
+    /// commits are destroyed, any other may have the most (scenario a-restore-to-latest-waits-for-a-former-primary).
     /// </summary>
     public static NodeSet MayBeAheadOf(DatabaseState state, NodeSet nodes, NodeSet present) =>
         state.Record.Primary is null || Succession.Missing(state, nodes, present).IsEmpty

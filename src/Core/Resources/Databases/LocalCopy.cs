@@ -9,10 +9,12 @@ internal enum CopyData
 
     /// <summary>A rewind or a copy has begun, and the data is not consistent yet; or a part is missing.</summary>
     Partial,
+
+    /// <summary>The data is complete and consistent.</summary>
     Whole,
 }
 
-/// <summary>What the server of a copy does.</summary>
+/// <summary>The state of the database server that runs on a copy.</summary>
 internal enum ServerState
 {
     Down,
@@ -35,7 +37,7 @@ internal enum FollowObstacle
     WalMissing,
 }
 
-/// <summary>What repairs a copy in the background.</summary>
+/// <summary>The background job that is repairing or replacing a copy's data.</summary>
 internal enum CopyJob
 {
     None,

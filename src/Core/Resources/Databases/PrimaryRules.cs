@@ -16,6 +16,7 @@ internal static class PrimaryRules
     /// <summary>A flush that takes longer than this counts as hanging.</summary>
     public static readonly TimeSpan SlowFlush = TimeSpan.FromSeconds(5);
 
+    /// <summary>Returns the primary's next step: resign, apply the committed rule, commit a new one, or wait.</summary>
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
         var local = input.Local;
@@ -42,6 +43,8 @@ internal static class PrimaryRules
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
+
+        // In asynchronous mode, only the standbys within the allowed lag may replace this primary.
         var floor = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
         var near = streams.Where(each => each.Flushed >= floor).Select(each => each.Copy).Distinct();
         var next = record with

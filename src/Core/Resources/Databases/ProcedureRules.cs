@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ProcedureRules
 {
-    /// <summary>Null if this copy has nothing to do for the procedure now.</summary>
+    /// <summary>Returns this copy's next step for the procedure; null if it has nothing to do now.</summary>
     public static CopyStep? Decide(CopyInput input, DatabaseState published)
     {
         if (published.Record.Procedure is not { IsOpen: true } procedure) return null;
@@ -16,11 +16,12 @@ internal static class ProcedureRules
         var state = published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
         if (procedure.Stage is not (DatabaseStage.Standbys or DatabaseStage.Following) || state.Serving is null)
             return null;
+
+        // A standby restarts by stopping its server. The primary advances the stage once all standbys are ready.
         if (input.Local.Server != ServerState.Primary)
             return IsTurnOf(input, state, procedure) ? new CopyStep.Stop() : null;
-        return Awaited(state, input.Nodes, input.Members).IsEmpty && procedure.Concerns(input.Local)
-            ? new CopyStep.Commit(AfterStandbys(input, state.Record, procedure))
-            : null;
+        var isStageComplete = Awaited(state, input.Nodes, input.Members).IsEmpty && procedure.Concerns(input.Local);
+        return isStageComplete ? new CopyStep.Commit(AfterStandbys(input, state.Record, procedure)) : null;
     }
 
     /// <summary>The nodes for which the present stage waits.</summary>
@@ -81,6 +82,7 @@ internal static class ProcedureRules
         return record.In(input.Local.StartedIn == procedure.Round ? DatabaseStage.Following : DatabaseStage.Switching);
     }
 
+    /// <summary>Runs this node's check in the checking stage, and commits its result.</summary>
     private static CopyStep? Check(CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (!procedure.Unchecked.Contains(input.Self)) return null;

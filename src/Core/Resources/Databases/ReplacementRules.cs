@@ -40,6 +40,7 @@ internal static class ReplacementRules
         return record.Procedure is { } procedure && procedure.Concerns(local) ? Begin(input, state, procedure) : null;
     }
 
+    /// <summary>Returns the step that starts a restore, an upgrade or an undo; null if this copy has none.</summary>
     private static CopyStep? Begin(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         var record = state.Record;
@@ -55,10 +56,9 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Upgrade) => new CopyStep.Wait(),
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.In(DatabaseStage.Following)),
-            (DatabaseStage.Ready, DatabaseTask.Undo) =>
-                isServing || GoBack(input, state) is not { } previous
-                    ? new CopyStep.Wait()
-                    : new CopyStep.Commit(previous),
+            (DatabaseStage.Ready, DatabaseTask.Undo) when !isServing && GoBack(input, state) is { } previous =>
+                new CopyStep.Commit(previous),
+            (DatabaseStage.Ready, DatabaseTask.Undo) => new CopyStep.Wait(),
             _ => null,
         };
 
@@ -68,6 +68,9 @@ internal static class ReplacementRules
             var publishedEnd = KnownWal.OfCopies(state, atLeast: default, input.Nodes).End;
             var end = KnownWal.OfCopies(current, publishedEnd, input.Nodes).End;
             if (procedure.Goal.Time != DatabaseGoal.Latest) return Hold(procedure with { FormerEnd = end });
+
+            // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
+            // waits for the final positions of the other copies.
             var present = (procedure.Nodes & input.Members).Where(state.Runs) + input.Self;
             if (!KnownWal.MayBeAheadOf(current, input.Nodes, present).IsEmpty)
                 return Fail(record, procedure, CopyIsAway);
@@ -83,6 +86,7 @@ internal static class ReplacementRules
         });
     }
 
+    /// <summary>Creates the new data, and ends the working stage once that has succeeded or failed.</summary>
     private static CopyStep Work(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         if (input.Details.Replacement is { Id: not 0 } made) return Conclude(input, state, procedure, made);
@@ -158,6 +162,7 @@ internal static class ReplacementRules
         return Succession.Missing(state with { Record = record }, input.Nodes, input.Members).IsEmpty ? record : null;
     }
 
+    /// <summary>Returns the record in the stage <c>Following</c>, with the given copy as the last primary.</summary>
     private static DatabaseRecord Naming(
         DatabaseRecord record, ulong system, int timeline, CopyName primary, IReadOnlyList<CopyName> holders) =>
         record.In(DatabaseStage.Following) with

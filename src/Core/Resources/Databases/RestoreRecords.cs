@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What a restore stops at, if that is not a time.</summary>
+/// <summary>The kind of point at which a restore stops, if that is not a time.</summary>
 internal enum RestoreTargetKind
 {
     /// <summary>The restore keeps the WAL records that begin before a position.</summary>

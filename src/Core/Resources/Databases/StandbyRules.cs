@@ -8,10 +8,13 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class StandbyRules
 {
+    /// <summary>Returns the next step that starts, repairs or freezes the standby, or makes it follow.</summary>
     public static CopyStep Decide(CopyInput input, DatabaseState state)
     {
         var local = input.Local;
         var record = state.Record;
+
+        // A copy of another database must not run. It is rebuilt only if a restore or an upgrade has superseded it.
         if (record.IsForeign(local) && record.Forced != input.Self)
         {
             if (local.Server != ServerState.Down) return new CopyStep.Stop();
@@ -51,8 +54,8 @@ internal static class StandbyRules
         && (local.Data != CopyData.Whole || local.IsFinal);
 
     /// <summary>
-    /// The next step towards a frozen copy whose server has replayed all its WAL, and so could be promoted; null if
-    /// that is reached.
+    /// Returns the next step towards a frozen copy whose server has replayed all its WAL, and so could be promoted.
+    /// Returns null once that is reached.
     /// </summary>
     public static CopyStep? Freeze(LocalCopy local)
     {

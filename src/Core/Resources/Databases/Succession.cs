@@ -12,9 +12,17 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
-    // The promotion scores of standbys, from the best candidate to the worst. ScoreOf shows when each applies.
-    private const int ForcedScore = 500, ChosenScore = 200, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
-    private const int SlotlessScore = 5, FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
+    // The promotion scores of standbys, from the best candidate to the worst. Succession.ScoreOf shows when each
+    // applies.
+    private const int ForcedScore = 500;
+    private const int ChosenScore = 200;
+    private const int CompleteScore = 100;
+    private const int HolderScore = 50;
+    private const int StandbyScore = 10;
+    private const int SlotlessScore = 5;
+    private const int FetchingScore = 3;
+    private const int ReplayingScore = 2;
+    private const int LastResortScore = 1;
 
     /// <summary>
     /// Returns the nodes whose copies an election must wait for, or none if the present copies together have every
@@ -62,10 +70,11 @@ internal static class Succession
     public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         state.Record.Forced == node && !IsProvable(state, nodes, present, node);
 
-    /// <summary>The promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
+    /// <summary>Returns the promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
     /// <param name="isSound">
     /// True if the node's instance has not failed. The last primary is then tried first, even if another copy starts a
-    /// moment sooner (a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes long.
+    /// moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). It declines if its recovery takes
+    /// long.
     /// </param>
     public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isSound = false)
     {
@@ -109,6 +118,10 @@ internal static class Succession
         return record.Primary is null && wasPrimary && !isBehind;
     }
 
+    /// <summary>
+    /// Whether the node can win without being forced: the copies within its reach have every write, the choice is not
+    /// ambiguous, and its own copy is of the cluster's database.
+    /// </summary>
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);

@@ -5,9 +5,10 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>Derives from the nodes' operation records which resource is active where, and what has failed.</summary>
 /// <remarks>
-/// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, <c>Expansion</c> adds what
-/// the configuration implies, and <c>HistoryReader</c> runs a <c>Replay</c> for each resource on each node.
-/// <c>Migrations</c>, <c>MultipleActive</c> and <c>ParameterChanges</c> handle the special cases.
+/// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, and
+/// <see cref="Expansion"/> adds what the configuration implies. <c>HistoryReader</c> runs a <see cref="Replay"/> for
+/// each resource on each node. <see cref="Migrations"/>, <c>MultipleActive</c> and <c>ParameterChanges</c> handle the
+/// special cases.
 /// </remarks>
 internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 {

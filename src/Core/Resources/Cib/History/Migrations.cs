@@ -8,6 +8,9 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Migrations(ClusterState state)
 {
+    /// <summary>
+    /// Matches each departure (the source's <c>migrate_to</c>) with its arrival (the target's <c>migrate_from</c>).
+    /// </summary>
     public void Read(List<(Instance Instance, Node Source, OperationRecord Departure)> departures)
     {
         foreach (var (instance, source, departure) in departures)
@@ -25,7 +28,7 @@ internal sealed class Migrations(ClusterState state)
         var isActiveThere = instance.RunningOn.Contains(target);
         if (Replay.Failed(departure))
         {
-            // It is not known how far the migration came.
+            // It is not known how far the migration got, so assume that the resource is active on the target too.
             if (!isActiveThere && target.IsOnline && !StoppedSince(instance, target, departure))
                 instance.RunningOn = [target, .. instance.RunningOn];
             return;

@@ -62,6 +62,10 @@ internal sealed class NodeReader(ClusterState state)
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
         || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
 
+    /// <summary>
+    /// Derives a member's state when fencing is enabled. <c>InCluster</c> is its membership, <c>ProcessOnline</c> says
+    /// whether its cluster process runs, and <c>Join</c> and <c>Expected</c> are its actual and expected join states.
+    /// </summary>
     private void ReadWithFencing(Node node)
     {
         Invariant.That(!node.IsRemote);
@@ -80,6 +84,7 @@ internal sealed class NodeReader(ClusterState state)
             return;
         }
 
+        // The process has ended after a requested shutdown, so the node has left cleanly.
         if (record is { ProcessOnline: false } && node.IsShuttingDown) return;
         node.IsOnline = isIn;
         if (record.Expected != "member") node.IsPending = isIn;

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>How a resource's operations are configured, with the defaults for all operations.</summary>
+/// <summary>Looks up how a resource's operations are configured, taking the operation defaults into account.</summary>
 internal static class Operations
 {
     /// <summary>
@@ -21,6 +21,7 @@ internal static class Operations
         return true;
     }
 
+    /// <summary>Returns an operation's <c>on-fail</c> policy; null if none is configured.</summary>
     public static string? OnFail(ClusterState state, Instance instance, string task, long interval)
     {
         Invariant.That(instance.IsPrimitive);
@@ -37,6 +38,7 @@ internal static class Operations
         each => each is { Name: "monitor", Role: Role.Promoted, Enabled: true, OnFail: not (null or "demote") })
         ?.OnFail;
 
+    /// <summary>Returns the enabled operation with that name and interval; null if there is none.</summary>
     public static OperationDefinition? Find(Instance instance, string task, long interval)
     {
         Invariant.That(instance.IsPrimitive);

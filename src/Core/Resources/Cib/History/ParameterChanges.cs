@@ -18,13 +18,22 @@ internal sealed class ParameterChanges(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         if (state.Input.Digest is null || instance.IsOrphan || instance.Definition.IsImplied) return Change.None;
         var last = (instance.Records[node.Index]?.Operations ?? [])
-            .Where(operation => operation.IntervalMs == 0 && (operation.Task == "monitor" || !Replay.Failed(operation))
-                && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor")
+            .Where(IsBaselineOperation)
             .MaxBy(operation => operation.Call);
-        return last is { Digest: not null } and ({ Status: OperationStatus.Done } or { Task: "start" })
-            ? Since(last, instance, node) : Change.None;
+        if (last is not { Digest: not null }) return Change.None;
+        var isComparable = last.Status == OperationStatus.Done || last.Task == "start";
+        return isComparable ? Since(last, instance, node) : Change.None;
     }
 
+    /// <summary>Whether an operation's record shows the parameters with which the resource runs.</summary>
+    private static bool IsBaselineOperation(OperationRecord operation) =>
+        operation.IntervalMs == 0 && (operation.Task == "monitor" || !Replay.Failed(operation))
+        && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor";
+
+    /// <summary>
+    /// Compares the current parameters with those of the given operation. A reload suffices if the parameters that
+    /// require a restart are unchanged.
+    /// </summary>
     private Change Since(OperationRecord last, Instance instance, Node node)
     {
         Invariant.That(last.Digest is not null);
@@ -46,6 +55,8 @@ internal sealed class ParameterChanges(ClusterState state)
         var parameters = Parameters(instance, node, operation);
         if (IsSameWithoutSecrets(parameters, operation)) return false;
         if (operation.IntervalMs == 0) return !IsSame(parameters, operation.Digest);
+
+        // The checksum of a recurring operation includes its timeout.
         var timeout = TimeoutOf(instance, operation).ToString(CultureInfo.InvariantCulture);
         return !IsSame(parameters.Append(KeyValuePair.Create("CRM_meta_timeout", timeout)), operation.Digest);
     }
@@ -58,13 +69,16 @@ internal sealed class ParameterChanges(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         if (state.Input.Digest is null || instance.Definition.IsImplied) return false;
         if (FailureOf(instance, node) is not { } failure) return false;
-        return failure.Digest is { } digest && (instance.IsOrphan ? instance.Parent is null : failure.Task == "start")
-            ? !IsSame(Parameters(instance, node, failure), digest) : Of(instance, node) != Change.None;
+        var usesFailureDigest = instance.IsOrphan ? instance.Parent is null : failure.Task == "start";
+        if (failure.Digest is { } digest && usesFailureDigest)
+            return !IsSame(Parameters(instance, node, failure), digest);
+        return Of(instance, node) != Change.None;
     }
 
     /// <summary>Whether the node has a record of the resource's last failure.</summary>
     public static bool RecordsFailure(Instance instance, Node node) => FailureOf(instance, node) is not null;
 
+    /// <summary>Whether a parameter's value was replaced by asterisks to hide a secret.</summary>
     public static bool IsMasked(KeyValuePair<string, string> parameter) =>
         parameter.Value.Length > 0 && parameter.Value.All(letter => letter == '*');
 
@@ -105,6 +119,9 @@ internal sealed class ParameterChanges(ClusterState state)
         return text is null ? DefaultTimeoutMs : Written.Milliseconds(text);
     }
 
+    /// <summary>
+    /// Evaluates the current parameters for an operation: those of the resource, of its parents, and of the operation.
+    /// </summary>
     private List<KeyValuePair<string, string>> Parameters(Instance instance, Node node, OperationRecord operation)
     {
         Invariant.That(instance.IsPrimitive);

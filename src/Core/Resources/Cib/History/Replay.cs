@@ -43,13 +43,13 @@ internal sealed class Replay
 
     public Role Role { get; private set; } = Role.Stopped;
 
+    /// <summary>The most severe <c>on-fail</c> response that is still in force.</summary>
     public FailureResponse Response { get; private set; } = FailureResponse.Ignore;
 
-    /// <summary>
-    /// Whether the agent cannot work on this node. <see cref="IsHopeless"/> means that it cannot work on any node.
-    /// </summary>
+    /// <summary>Whether the agent cannot work on this node.</summary>
     public bool IsUnfit { get; private set; }
 
+    /// <summary>Whether the agent cannot work on any node.</summary>
     public bool IsHopeless { get; private set; }
 
     public bool IsFailureIgnored { get; private set; }
@@ -67,6 +67,7 @@ internal sealed class Replay
     /// <summary>The last migration away from this node, unless a later operation has superseded it.</summary>
     public OperationRecord? Departure { get; private set; }
 
+    /// <summary>Returns the operations by call number. Those without a number yet come last.</summary>
     public static IReadOnlyList<OperationRecord> InOrder(ResourceRecord record)
     {
         var all = record.Operations;
@@ -89,6 +90,10 @@ internal sealed class Replay
         var code => code,
     };
 
+    /// <summary>
+    /// Whether an operation has ended with an unexpected result. A probe that finds the resource running, stopped or
+    /// unusable on its node has not failed.
+    /// </summary>
     public static bool Failed(OperationRecord operation)
     {
         if (operation.Status is OperationStatus.Pending or OperationStatus.Cancelled) return false;
@@ -138,6 +143,8 @@ internal sealed class Replay
                 break;
             case "stop":
                 Role = Role.Stopped;
+
+                // A successful migration ends with a stop on its source, so its record must outlast this stop.
                 var departure = Departure is { } left && !Failed(left) ? left : null;
                 Forget();
                 Departure = departure;
@@ -241,9 +248,10 @@ internal sealed class Replay
         if (_instance is { ReconnectMs: > 0, RemoteNode.Record: not { Fenced: true } } && operation.IntervalMs > 0
             && _state.Options.FencingEnabled) return false;
         var timeout = _instance.FailureTimeoutMs / 1000;
-        return timeout > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeout <= _state.Input.Now
-            && new FailCount(_state, _instance, _node) is { Count: 0 } or { HasExpired: true }
-            && OnFail(operation) != "block";
+        var isOldEnough = timeout > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeout <= _state.Input.Now;
+        if (!isOldEnough) return false;
+        var failures = new FailCount(_state, _instance, _node);
+        return (failures.Count == 0 || failures.HasExpired) && OnFail(operation) != "block";
     }
 
     private string? OnFail(OperationRecord operation) =>
