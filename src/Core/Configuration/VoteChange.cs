@@ -1,6 +1,9 @@
 namespace Ocf.Configuration;
 
-/// <summary>What a change of the configuration does to the votes of the nodes (paper 4.2.4).</summary>
+/// <summary>
+/// Compares the node votes of two configurations (paper 4.2.4), to find whether a configuration change alters them and
+/// whether it could cause a split brain.
+/// </summary>
 public static class VoteChange
 {
     // The parameters of the 64-bit FNV-1a hash.
@@ -10,7 +13,10 @@ public static class VoteChange
     /// <summary>Marks a sum of old votes that no set of nodes has.</summary>
     private const int Impossible = int.MinValue;
 
-    /// <summary>Whether some member's votes differ, or a node is a member in only one of the configurations.</summary>
+    /// <summary>
+    /// Whether the votes change between the two configurations: some member's votes differ, or a node is a member in
+    /// only one of them.
+    /// </summary>
     public static bool IsBetween(ClusterConfiguration now, ClusterConfiguration next) => HashOf(now) != HashOf(next);
 
     /// <summary>Returns a hash of the members and their votes; never zero.</summary>
@@ -18,8 +24,10 @@ public static class VoteChange
     {
         var hash = FnvOffsetBasis;
         foreach (var node in configuration.MemberNodes)
-            hash = unchecked(
-                (((hash ^ node.Index) * Prime) ^ (ulong)configuration.Nodes[node.Index].Votes) * Prime);
+        {
+            hash = unchecked((hash ^ node.Index) * Prime);
+            hash = unchecked((hash ^ (ulong)configuration.Nodes[node.Index].Votes) * Prime);
+        }
         return Math.Max(hash, 1);
     }
 
@@ -49,6 +57,7 @@ public static class VoteChange
                 most[old] = Math.Max(ifOnNewSide, ifOnOldSide);
             }
         }
+        // A split is possible if one side has a majority of the old votes, and the other a majority of the new ones.
         return Enumerable.Range(0, allOld + 1).Any(old => old * 2 > allOld && most[old] * 2L > allNew);
     }
 }

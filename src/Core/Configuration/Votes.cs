@@ -9,7 +9,7 @@ internal readonly struct Votes
 {
     private readonly int[] _of;
 
-    // These nodes are counted all at once, without a loop.
+    // The nodes that have exactly one vote. They are counted with one set operation instead of a loop.
     private readonly NodeSet _withOne;
 
     public Votes(IReadOnlyList<NodeConfiguration> nodes)
@@ -26,6 +26,7 @@ internal readonly struct Votes
     /// <summary>The sum of all votes.</summary>
     public int All { get; }
 
+    /// <summary>Returns the sum of the votes of these nodes.</summary>
     public int Of(NodeSet members)
     {
         var votes = (members & _withOne).Count;

@@ -16,9 +16,10 @@ internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
     public NodeId? Among(NodeSet candidates, ClusterConfiguration cluster)
     {
         IEnumerable<NodeId> known = [.. candidates & cluster.MemberNodes];
-        var preferred = this == Lowest ? known
-            : this == Highest ? known.Reverse()
-            : Nodes.SelectMany(name => known.Where(node => cluster.NameOf(node) == name));
+        IEnumerable<NodeId> preferred;
+        if (this == Lowest) preferred = known;
+        else if (this == Highest) preferred = known.Reverse();
+        else preferred = Nodes.SelectMany(name => known.Where(node => cluster.NameOf(node) == name));
         return preferred.Cast<NodeId?>().FirstOrDefault();
     }
 
@@ -27,6 +28,7 @@ internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
     public override int GetHashCode() => Nodes.Count;
 }
 
+/// <summary>The options of last-man-standing, which shrinks the set of voters as nodes are lost.</summary>
 /// <param name="Window">How long a quorate view must last before its members become the only voters.</param>
 internal sealed record LastManStandingOptions(TimeSpan Window)
 {

@@ -1,13 +1,15 @@
 namespace Ocf.Configuration;
 
-/// <summary>Where an arbiter listens, by TCP.</summary>
-/// <param name="Fingerprint">The SHA-256 of its public key in lower-case hex; empty in a simulated world.</param>
+/// <summary>The TCP address at which an arbiter listens.</summary>
+/// <param name="Fingerprint">The SHA-256 of the arbiter's public key in lower-case hex; empty in a simulation.</param>
 internal sealed record ArbiterAddress(string Host, int Port = ArbiterAddress.DefaultPort, string Fingerprint = "")
 {
     public const int DefaultPort = 5416;
 }
 
-/// <summary>What an arbiter and a quorum disk have in common (paper 4.2.4); names as in corosync-qdevice(8).</summary>
+/// <summary>
+/// The options that an arbiter and a quorum disk share (paper 4.2.4). The names follow corosync-qdevice(8).
+/// </summary>
 internal abstract record WitnessOptions
 {
     public const string Lowest = "lowest";
@@ -26,18 +28,21 @@ internal abstract record WitnessOptions
     public HeuristicsOptions Heuristics { get; init; } = new();
 }
 
+/// <summary>The options for using an arbiter as the cluster's witness.</summary>
 internal sealed record QuorumDeviceOptions(ArbiterAddress Arbiter, DeviceAlgorithm Algorithm = DeviceAlgorithm.FfSplit)
     : WitnessOptions;
 
+/// <summary>Selects the views in which the arbiter decides who has quorum.</summary>
 internal enum DeviceAlgorithm
 {
-    /// <summary>The arbiter decides exact ties.</summary>
+    /// <summary>Fifty-fifty split: the arbiter decides exact ties.</summary>
     FfSplit,
 
-    /// <summary>The arbiter decides every view except the one with all nodes.</summary>
+    /// <summary>Last man standing: the arbiter decides every view except the one with all nodes.</summary>
     Lms,
 }
 
+/// <summary>The options for using shared disks as the cluster's witness.</summary>
 /// <param name="Devices">The paths of the disks, of which a majority must work.</param>
 internal sealed record QuorumDiskOptions(IReadOnlyList<string> Devices) : WitnessOptions
 {
@@ -65,6 +70,7 @@ internal sealed record HeuristicsOptions(HeuristicsMode Mode = HeuristicsMode.Of
     public override int GetHashCode() => Commands.Count;
 }
 
+/// <summary>Selects when the heuristics commands run.</summary>
 internal enum HeuristicsMode
 {
     Off,

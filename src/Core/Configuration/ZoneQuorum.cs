@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Configuration;
 
-/// <summary>The quorum of each zone, which a resource names as its <c>quorum-scope</c> (paper 4.2.4).</summary>
+/// <summary>
+/// Decides whether a partition has quorum within a zone (paper 4.2.4). A resource depends on a zone's quorum if it
+/// names the zone as its <c>quorum-scope</c>.
+/// </summary>
 internal sealed class ZoneQuorum
 {
     private static readonly ConditionalWeakTable<ClusterConfiguration, ZoneQuorum> Made = [];
@@ -25,6 +28,7 @@ internal sealed class ZoneQuorum
     /// <summary>The resource groups whose quorum scope is a zone.</summary>
     public ResourceGroup[] ScopedGroups { get; }
 
+    /// <summary>Returns the instance for a configuration, which is created on first use and then cached.</summary>
     public static ZoneQuorum Of(ClusterConfiguration cluster) =>
         Made.GetValue(cluster, static each => new ZoneQuorum(each));
 
@@ -35,9 +39,11 @@ internal sealed class ZoneQuorum
     /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and
     /// have the cluster's quorum. The tie-break lets a zone of two nodes survive the loss of one.
     /// </summary>
-    public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum) => zone == ""
-        ? hasClusterQuorum
-        : ZoneTree.Weigh(_tree, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
+    public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum)
+    {
+        if (zone == "") return hasClusterQuorum;
+        return ZoneTree.Weigh(_tree, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
+    }
 
     /// <summary>Whether the group's quorum scope lets it run on that member of the partition.</summary>
     public bool Admits(ResourceGroup group, NodeId node, NodeSet members, bool hasClusterQuorum) =>

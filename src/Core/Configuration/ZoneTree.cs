@@ -23,6 +23,7 @@ internal static class ZoneTree
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var node in nodes)
+            // Add the node's own zone and all its ancestors, by cutting off one path segment at a time.
             for (var path = node.Zone; path != ""; path = path[..Math.Max(0, path.LastIndexOf(Separator))])
                 paths.Add(path);
         return [.. paths];
@@ -36,14 +37,16 @@ internal static class ZoneTree
     public static NodeSet NodesIn(string zone, IReadOnlyList<NodeConfiguration> nodes) =>
         NodeSet.FirstNodes(nodes.Count).Where(node => IsWithin(nodes[node.Index].Zone, zone));
 
-    /// <summary>The nodes of each zone, the largest first. Names play no part, so renaming changes no quorum.</summary>
+    /// <summary>
+    /// Returns the node set of each zone, the largest first. Names play no part, so renaming a zone changes no quorum.
+    /// </summary>
     public static IReadOnlyList<NodeSet> Of(IReadOnlyList<NodeConfiguration> nodes) =>
     [
         .. PathsOf(nodes).Select(path => NodesIn(path, nodes)).Distinct()
             .OrderByDescending(zone => zone.Count).ThenBy(zone => zone.Bits),
     ];
 
-    /// <summary>1 if the members win the scope, -1 if they lose it, and 0 for a tie.</summary>
+    /// <summary>Returns 1 if the members win the scope, -1 if they lose it, and 0 for a tie.</summary>
     /// <param name="zones">From <see cref="Of"/>. Without any, this is a plain majority.</param>
     /// <param name="scope">The nodes of one zone, or all voters.</param>
     public static int Weigh(IReadOnlyList<NodeSet> zones, NodeSet scope, NodeSet members, Func<NodeSet, int> votesOf)
@@ -59,6 +62,7 @@ internal static class ZoneTree
             rest -= child;
         }
 
+        // The nodes that are in no child zone count with their own votes: for if they are members, else against.
         return Math.Sign(sum + votesOf(rest & members) - votesOf(rest - members));
     }
 }

@@ -4,7 +4,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Events;
 
-/// <summary>A component's event that is also published to one of the cluster's topics (paper 4.8.3).</summary>
+/// <summary>
+/// The base of component events that <see cref="EventService"/> also publishes to one of the cluster's topics (paper
+/// 4.8.3).
+/// </summary>
 public abstract record TopicNews : Event
 {
     internal abstract string TopicName { get; }

@@ -11,8 +11,8 @@ namespace Ocf.Events;
 internal sealed class AnnouncementQueue
 {
     /// <summary>
-    /// Half the number of commands that a node sends to the leader at once. A leaving node does not wait for the queued
-    /// lines.
+    /// The most lines that are submitted and not yet applied. This is half the number of commands that a node sends to
+    /// the leader at once. A leaving node does not wait for the queued lines.
     /// </summary>
     private const int MaxUnderWay = 128;
 
@@ -32,6 +32,7 @@ internal sealed class AnnouncementQueue
         SubmitWaiting(effects);
     }
 
+    /// <summary>Called when the command of a submitted line has completed, which makes room for the next.</summary>
     public void OnDone(Effects effects)
     {
         Invariant.That(_underWay > 0);

@@ -12,6 +12,7 @@ namespace Ocf.Events;
 public sealed record ClusterTopic(
     string Name, string When, string Schema, bool IsSecret = false, string? Follows = null)
 {
+    // The schema of the topics that report each set or removed entry under a key prefix.
     private const string Entries =
         """change=(?<change>set|removed) key="(?<key>[^"]*)"( value="(?<value>[^"]*)")?""";
 
@@ -67,12 +68,12 @@ public sealed record ClusterTopic(
     internal string Key { get; } = IsSecret ? Name : Topics.Prefix + Name;
 
     /// <summary>
-    /// The space reserved for the topic. Each has its own, so that a flood of audit events cannot evict the fencing
-    /// history.
+    /// The space reserved for the topic: 1 MiB for fencing, and 256 KiB for any other. Each has its own reserve, so
+    /// that a flood of audit events cannot evict the fencing history.
     /// </summary>
     internal StateReserve Reserve { get; } = new(Name, Name == Topics.Fencing ? 1 << 20 : 256 << 10);
 
-    /// <summary>Null if the cluster has no such topic.</summary>
+    /// <summary>Returns the cluster's own topic of that name, or null if there is none.</summary>
     internal static ClusterTopic? Find(ReadOnlySpan<char> name)
     {
         if (!name.StartsWith(ClusterEntry.Prefix)) return null;

@@ -23,20 +23,23 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     /// <summary>The maximum number of commands in flight, which leaves room for the commands of clients.</summary>
     private const int Window = 64;
 
-    // The latest facts that this node saw while the topics were open. The coordinator, as the oldest member, has seen
-    // the most.
+    // The recent views and the group sizes that this node saw while their topics were open. The coordinator, as the
+    // oldest member, has seen the most.
     private readonly List<(ViewId Id, Announcement News)> _views = [];
     private readonly GroupSizes _sizes = new();
 
-    // The last published values, kept here because the topics may have dropped those events.
+    // The last published liveness line of each node, and the last published view. They are kept here because the
+    // topics may have dropped those events.
     private readonly SortedDictionary<string, string> _judgements = new(StringComparer.Ordinal);
     private ViewId _published = ViewId.None;
 
-    // The events that wait to be submitted. The limit is set at each comparison.
+    // The events that wait to be submitted, and the limit of that queue, which is set at each comparison.
     private readonly Queue<Announcement> _due = new();
     private int _mostDue;
     private Phase _phase;
     private int _underWay;
+
+    // Whether the topic of the members' incarnations (Topics.Lives) was open at the last step.
     private bool _numbersIncarnations;
 
     private enum Phase
@@ -47,6 +50,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         /// <summary>The empty barrier command is in flight. Once it is applied, so is everything before it.</summary>
         Asking,
 
+        /// <summary>The comparison with the topics is done, and new events are submitted as they occur.</summary>
         Publishing,
     }
 
@@ -61,6 +65,10 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         _due.Clear();
     }
 
+    /// <summary>
+    /// Queues a change of a node's liveness or a group's size. Outside the publishing phase nothing is queued, because
+    /// the next comparison finds the change.
+    /// </summary>
     public void Add(Announcement announcement)
     {
         Invariant.That(announcement.Topic is Topics.Liveness or Topics.Groups);
@@ -81,7 +89,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         if (_judgements.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _judgements.Clear();
     }
 
-    /// <param name="view">Null without quorum.</param>
+    /// <summary>Handles the completion of a submitted command. After the barrier, it starts the comparison.</summary>
+    /// <param name="view">The current view; null without quorum.</param>
     public void OnDone(StateOutcome outcome, View? view)
     {
         Invariant.That(_underWay > 0 && (_phase != Phase.Asking || _underWay == 1));
@@ -91,7 +100,11 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         else if (_phase == Phase.Asking) Compare(view);
     }
 
-    /// <param name="view">Null without quorum.</param>
+    /// <summary>
+    /// Runs after each step of the event service. It records a new view and, on the coordinator, submits the barrier or
+    /// the queued events.
+    /// </summary>
+    /// <param name="view">The current view; null without quorum.</param>
     /// <param name="date">In seconds since 1970.</param>
     public void Advance(View? view, long date, Effects effects)
     {
@@ -126,11 +139,14 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     private static bool IsEventOf(string topic, StateEntry entry) =>
         entry.Key.Contains(StateTopic.Separator) && Topics.TopicOf(entry.Key).SequenceEqual(Topics.KeyOf(topic));
 
-    private static ViewId ViewOf(string line) => line.Split('=', '.', ' ') is ["view", var first, var second, ..]
-        && ulong.TryParse(first, CultureInfo.InvariantCulture, out var epoch)
-        && byte.TryParse(second, CultureInfo.InvariantCulture, out var founder)
-        ? new ViewId(epoch, new NodeId(founder))
-        : ViewId.None;
+    /// <summary>Parses a line that begins with "view=EPOCH.FOUNDER". Returns no view for any other line.</summary>
+    private static ViewId ViewOf(string line)
+    {
+        if (line.Split('=', '.', ' ') is not ["view", var first, var second, ..]) return ViewId.None;
+        if (!ulong.TryParse(first, CultureInfo.InvariantCulture, out var epoch)) return ViewId.None;
+        if (!byte.TryParse(second, CultureInfo.InvariantCulture, out var founder)) return ViewId.None;
+        return new ViewId(epoch, new NodeId(founder));
+    }
 
     private void Remember(View view)
     {
@@ -144,6 +160,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         Invalidate();
     }
 
+    /// <summary>Compares the topics with what this node knows, and queues every event that they lack.</summary>
     private void Compare(View? view)
     {
         Invariant.That(_due.Count == 0 && _underWay == 0 && view is not null);
@@ -174,6 +191,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         if (topics.LastTextOf(Topics.Lives) != line) _due.Enqueue(new(Topics.Lives, "lives", line));
     }
 
+    /// <summary>Queues the liveness of each node whose condition differs from the last published one.</summary>
     private void CompareNodes(SortedDictionary<string, string> announced)
     {
         Invariant.That(_phase == Phase.Publishing);
@@ -190,6 +208,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         }
     }
 
+    /// <summary>Returns the topic's newest line for each key (see <see cref="Announcement.KeyOf"/>).</summary>
     private SortedDictionary<string, string> LastLinesOf(string topic)
     {
         Invariant.That(_underWay == 0); // Otherwise the topic could lack an event that this node has submitted.

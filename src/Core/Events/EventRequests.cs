@@ -57,6 +57,10 @@ public sealed partial record UseTopic(
     ulong? Generation = null,
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
+    /// <summary>
+    /// The access that the request needs. Only administrators may use a secret topic, create or unlink a topic, or
+    /// erase events of the cluster's own topics. Read access suffices if nothing is stored for the client.
+    /// </summary>
     public override ClientAccess Needs
     {
         get
@@ -142,6 +146,7 @@ public sealed partial record ReadEvents(
     public IEnumerable<TopicPlace> Places => (Others?.Places ?? []).Prepend(new TopicPlace(Topic, After, Generation));
 }
 
+/// <summary>The further topics that a <see cref="ReadEvents"/> reads, with the client's position in each.</summary>
 [Wire]
 public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyList<TopicPlace> Places)
 {
@@ -153,12 +158,14 @@ public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyL
 public readonly partial record struct TopicPlace(
     [Max(Topics.MaxName)] string Topic, ulong After, ulong? Generation = null);
 
-/// <summary>The next events of a topic, in the order of their numbers.</summary>
+/// <summary>
+/// The answer to <see cref="ReadEvents"/>: the next events of one topic, in the order of their numbers.
+/// </summary>
 /// <param name="Lost">
 /// How many events before these are no longer kept. Whether they matched the filters is not known.
 /// </param>
 /// <param name="Last">The number after which the client goes on reading.</param>
-/// <param name="IsLeaving">There are no events, and this node leaves the cluster.</param>
+/// <param name="IsLeaving">The answer has no events, and was sent because this node is leaving the cluster.</param>
 /// <param name="Place">
 /// The topic of the events: zero for the request's own topic, and from one on for its other topics.
 /// </param>

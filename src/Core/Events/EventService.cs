@@ -44,17 +44,18 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until an operator gives a command on this node.
     private AnnouncementQueue? _audit;
 
-    // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
+    // Both in seconds since 1970: the date at which this node's clock was zero, and the current date.
     private long _epoch;
     private long _now;
 
     // The date at which the pending retention timer fires.
     private long _due = NoTimer;
 
-    // Null without quorum.
+    // The current view; null without quorum.
     private View? _view;
     private bool _isLeaving;
 
+    /// <summary>The procedure of the replicated state that stores the topics.</summary>
     public static StateProcedure Procedure { get; } = new TopicProcedure();
 
     public static ComponentKind Kind { get; } = new("events", "replicated", Family: 26)
@@ -149,6 +150,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
+    /// <summary>Returns the reason why a request is invalid, or null if it is valid.</summary>
     private static string? Objection(ClientRequest request) => request switch
     {
         PublishEvent publish when ClusterEntry.IsMeant(publish.Topic) =>
@@ -173,6 +175,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         _ => null,
     };
 
+    /// <summary>Creates the command that applies a call to the topic with that key.</summary>
     private static StateCommand Calling(string key, TopicCall call, string once = "") =>
         new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
@@ -200,7 +203,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         var isOpen = IsOpen(Topics.Nodes);
         if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
         if (!isOpen) _own?.Clear();
-        if (_common is null && CoordinatorAnnouncer.IsWanted(Readers)) _common = new(node, Readers, _nodes);
+        if (_common is null && CoordinatorAnnouncer.IsWanted(Readers))
+            _common = new CoordinatorAnnouncer(node, Readers, _nodes);
         if (_common is null) return;
         foreach (var entry in changed.Written) _common.OnWritten(entry);
     }
@@ -214,27 +218,32 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case PublishEvent publish:
-                // Add two seconds, because the date and the retention are both truncated and the event must not expire
-                // early. Zero means that it never expires.
-                var until =
-                    publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
-                var header = new EventHeader(
-                    publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
-                    IsBinary: publish.Bytes is not null, Reference: publish.Reference,
-                    NeedsTopic: publish.IsRestricted);
-                var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
-                var command = header.Publishing(publish.Topic, text, publish.Once) with { Session = publish.Session };
-                effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
+                SubmitEvent(publish, effects);
                 break;
             case UseTopic use:
-                var call = Calling(
-                    Topics.KeyOf(use.Topic), new(use.Act, use.Cursor, use.Number, Now: 0, use.Generation), use.Once);
+                var topicCall = new TopicCall(use.Act, use.Cursor, use.Number, Now: 0, use.Generation);
+                var call = Calling(Topics.KeyOf(use.Topic), topicCall, use.Once);
                 effects.Raise(new ProgramCommand(call with { Session = use.Session }, use.Call, use.Patience));
                 break;
             case ReadEvents read:
                 Readers.Read(read, effects);
                 break;
         }
+    }
+
+    /// <summary>Submits a client's event to the replicated state, which then answers the client.</summary>
+    private void SubmitEvent(PublishEvent publish, Effects effects)
+    {
+        // Add two seconds, because the date and the retention are both truncated and the event must not expire early.
+        // Zero means that it never expires.
+        var until = publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
+        var header = new EventHeader(
+            publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
+            IsBinary: publish.Bytes is not null, Reference: publish.Reference,
+            NeedsTopic: publish.IsRestricted);
+        var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
+        var command = header.Publishing(publish.Topic, text, publish.Once) with { Session = publish.Session };
+        effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -246,6 +255,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             effects.Raise(new ProgramCommand(back.ToCommand(_now)));
     }
 
+    /// <summary>Publishes the audit line or the announcement for an event of this node, if it has one.</summary>
     private void Publish(Event @event, Effects effects)
     {
         if (@event is CommandAudited command) Audit(command, effects);
@@ -291,6 +301,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         _ => null,
     };
 
+    /// <summary>Sets the timer for the next end of a retention, unless a pending timer fires by then.</summary>
     private void WatchRetentions(Effects effects)
     {
         Invariant.That(IsCoordinator);
@@ -307,8 +318,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         _due = NoTimer;
         if (!IsCoordinator) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
-            effects.Raise(
-                new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, Cursor: "", Number: null, _now))));
+        {
+            var clearExpired = new TopicCall(TopicAct.Clear, Cursor: "", Number: null, _now);
+            effects.Raise(new ProgramCommand(Calling(key, clearExpired)));
+        }
     }
 
     private void Keep(LastingEvent lasting, Effects effects)

@@ -22,6 +22,7 @@ internal sealed class GroupSizes
 
     public void Clear() => _sizes.Clear();
 
+    /// <summary>Records a group's new size. A new group is ignored if too many are already tracked.</summary>
     public void OnChanged(Announcement announcement)
     {
         Invariant.That(announcement.Topic == Topics.Groups);
@@ -41,7 +42,7 @@ internal sealed class GroupSizes
     /// <summary>
     /// Returns the sizes that differ from their last published line, in the order in which they changed.
     /// </summary>
-    /// <param name="lines">By their keys: the last lines that the topic still has.</param>
+    /// <param name="lines">The newest line that the topic still has for each key.</param>
     public IEnumerable<Announcement> Unpublished(SortedDictionary<string, string> lines) =>
         from each in _sizes
         where (each.Value.Published ?? lines.GetValueOrDefault(each.Key)) != each.Value.Announcement.Text
@@ -57,6 +58,7 @@ internal sealed class GroupSizes
         }
     }
 
+    /// <summary>The line with a group's current size, and the last line that was published about the group.</summary>
     /// <param name="Change">The sequence number of the change, counted over all groups.</param>
     /// <param name="Published">Null if this node has seen no line about the group since the entry was made.</param>
     private sealed record Size(Announcement Announcement, long Change, string? Published);

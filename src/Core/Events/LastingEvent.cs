@@ -15,5 +15,5 @@ public sealed record LastingEvent(string Topic, string Subject, string Id, strin
     public const int Kept = 64;
 }
 
-/// <summary>The topic has the <see cref="LastingEvent"/>.</summary>
+/// <summary>Confirms to the requesting component that its <see cref="LastingEvent"/> is stored in the topic.</summary>
 public sealed record LastingEventKept : Event;

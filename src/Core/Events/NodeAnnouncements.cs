@@ -12,8 +12,11 @@ internal sealed class NodeAnnouncements(ComponentContext node)
 {
     private PeerCondition[] _conditions = new PeerCondition[node.Configuration.AllNodes.IndexLimit];
     private bool _isQuorate;
+
+    // The date at which this node lost quorum, in seconds since 1970; null if no loss remains to be reported.
     private long? _lostAt;
 
+    /// <summary>Records the condition of a peer.</summary>
     /// <returns>True if the peer's condition has changed; false if the event changes only other details.</returns>
     public bool Apply(PeerJudged judged)
     {
@@ -27,6 +30,7 @@ internal sealed class NodeAnnouncements(ComponentContext node)
     public PeerCondition ConditionOf(NodeId peer) =>
         peer == node.Self ? PeerCondition.Alive : _conditions.ElementAtOrDefault(peer.Index);
 
+    /// <summary>Builds the line for the liveness topic that states the current condition of a node.</summary>
     public Announcement JudgementOf(NodeId peer)
     {
         Invariant.That(node.Knows(peer));

@@ -16,6 +16,10 @@ internal static class StateChronicle
 
     private static readonly string AuditKey = Topics.KeyOf(Topics.Audit);
 
+    /// <summary>
+    /// Audits the changes of the current command if it has an author, and publishes them to each open topic that
+    /// follows one of the changed keys.
+    /// </summary>
     public static void Note(StateEditor state, StateAuthor? author)
     {
         // Publishing adds changes of its own, so count those of the command first.
@@ -32,9 +36,11 @@ internal static class StateChronicle
         }
     }
 
+    /// <summary>Creates the header of an audit event. Changes to the cluster's own keys are evicted last.</summary>
     public static EventHeader HeaderOf(StateAuthor author, bool isAdministrative) =>
         new(Subject, author.User, isAdministrative ? 0 : Topics.LowestPriority, author.At);
 
+    /// <summary>Whether one of the first <paramref name="count"/> changes has a key with the prefix.</summary>
     private static bool Concerns(StateEditor state, string prefix, int count)
     {
         for (var i = 0; i < count; i++)
@@ -43,6 +49,7 @@ internal static class StateChronicle
         return false;
     }
 
+    /// <summary>Adds audit records for the changed keys, except for writes that only record progress.</summary>
     private static void Audit(StateEditor state, StateAuthor author)
     {
         Invariant.That(state.Caller.Life > 0);
@@ -58,9 +65,11 @@ internal static class StateChronicle
         }
 
         for (var first = 0; first < keys.Count; first += MaxLines)
-            state.Audit(new AuditRecord(
-                TopicLog.LastOf(state, AuditKey) + 1, state.Revision, state.Caller.Node, author, isAdministrative,
-                keys.Count <= MaxLines ? keys : keys[first..Math.Min(keys.Count, first + MaxLines)]));
+        {
+            var number = TopicLog.LastOf(state, AuditKey) + 1;
+            var batch = keys.Count <= MaxLines ? keys : keys[first..Math.Min(keys.Count, first + MaxLines)];
+            state.Audit(new AuditRecord(number, state.Revision, state.Caller.Node, author, isAdministrative, batch));
+        }
     }
 
     /// <summary>
@@ -72,9 +81,11 @@ internal static class StateChronicle
         Invariant.That(state.Caller.Life > 0);
         string[] lines =
             [.. state.Changes.Select(each => new AuditedKey(each.Key, each.After is null).LineAt(state.Revision))];
-        Publish(state, AuditKey, lines, HeaderOf(author, state.Changes.Any(each => ClusterEntry.IsMeant(each.Key))));
+        var isAdministrative = state.Changes.Any(each => ClusterEntry.IsMeant(each.Key));
+        Publish(state, AuditKey, lines, HeaderOf(author, isAdministrative));
     }
 
+    /// <summary>Publishes a line for each of the first <paramref name="count"/> changes under the prefix.</summary>
     private static void Follow(StateEditor state, string key, string prefix, int count)
     {
         Invariant.That(!key.StartsWith(prefix, StringComparison.Ordinal));

@@ -27,10 +27,12 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>The number of the last event.</summary>
     public ulong Last => Math.Max(Head.Last, Trail?.Last ?? 0);
 
-    /// <summary>Returns at most that many of the newest events, oldest first.</summary>
-    public IEnumerable<EventTold> Newest(int most) =>
-        After(most < Events.Count ? Events.GetKeyAtIndex(Events.Count - most - 1) : 0).TakeLast(most)
-            .Select(each => ToAnswer(each, HeaderOf(each)));
+    /// <summary>Returns at most <paramref name="most"/> of the newest events, oldest first.</summary>
+    public IEnumerable<EventTold> Newest(int most)
+    {
+        var startAfter = most < Events.Count ? Events.GetKeyAtIndex(Events.Count - most - 1) : 0;
+        return After(startAfter).TakeLast(most).Select(each => ToAnswer(each, HeaderOf(each)));
+    }
 
     /// <summary>
     /// Returns the matching events after a client's position, up to the next gap, and the number of events lost before
@@ -45,6 +47,8 @@ internal sealed class TopicCopy(ComponentContext context)
         using var kept = After(last).GetEnumerator();
         while (last < Last && size < MaxAnswer)
         {
+            // Numbers without a stored event belong to dropped events. An answer can report a gap only before its
+            // first event.
             var isKept = kept.MoveNext();
             var number = isKept ? kept.Current.Number : Last;
             Invariant.That(number > last && number <= Last);
@@ -54,6 +58,7 @@ internal sealed class TopicCopy(ComponentContext context)
             last = number;
             if (!isKept) continue;
             var header = HeaderOf(kept.Current);
+            // Apply the reader's filters. A greater number is a lower priority.
             if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
             var next = ToAnswer(kept.Current, header);
@@ -109,6 +114,7 @@ internal sealed class TopicCopy(ComponentContext context)
             isBinary ? new Payload(Convert.FromBase64String(text)) : null);
     }
 
+    /// <summary>Matches a subject against a filter, in which a '*' at either end stands for any text.</summary>
     private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
     {
         ['*', .. var middle, '*'] => subject.IndexOf(middle) >= 0,

@@ -16,6 +16,8 @@ internal sealed class TopicLog
 
     private readonly StateEditor _state;
     private readonly string _key;
+
+    // For each priority: how many events the topic holds.
     private readonly int[] _kept;
 
     // For each priority: the event number at which the search for its oldest event resumes. Null until a search is
@@ -45,6 +47,7 @@ internal sealed class TopicLog
     public static ulong LastOf(StateEditor state, string key) =>
         LastOf(state, key, state.Find(key)?.Data.Unpack<TopicHead>().Last ?? 0);
 
+    /// <summary>Appends an event, evicting older ones if necessary. On success the result has its number.</summary>
     /// <param name="isChronicle">
     /// The event records a change that has already been made. It is therefore never refused, and does not evict an
     /// event of higher priority to gain space.
@@ -54,6 +57,7 @@ internal sealed class TopicLog
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, Revision: 0);
+        // A lasting event has its id as the publisher, and is stored only once.
         if (header.IsLasting && FindBy(header.Publisher) is { } same)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
@@ -73,6 +77,7 @@ internal sealed class TopicLog
         return Save(_last);
     }
 
+    /// <summary>Applies a <see cref="TopicAct"/>, such as moving a cursor or dropping events.</summary>
     public StateResult Apply(TopicCall call)
     {
         var cursor = _key + Topics.Cursor + call.Cursor;
@@ -82,6 +87,7 @@ internal sealed class TopicLog
         if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
         // The request is for an unlinked topic, whose name and cursors now belong to a later one.
         if (call.Generation < _generation && call.Act != TopicAct.Clear) return Save(number);
+        // The position of the cursor; null if the cursor does not exist.
         ulong? read = _state.Find(cursor) is { } known ? ulong.Parse(known.Value, CultureInfo.InvariantCulture) : null;
         Invariant.That(read is null || read <= _last);
         switch (call.Act)
@@ -102,8 +108,10 @@ internal sealed class TopicLog
             // With a date, the call drops all events whose retention has ended.
             case TopicAct.Clear when call.Now > 0:
                 foreach (var entry in Events.ToArray())
-                    if (HeaderOf(entry).Until is > 0 and var until && until <= call.Now)
-                        Drop(entry);
+                {
+                    var until = HeaderOf(entry).Until;
+                    if (until > 0 && until <= call.Now) Drop(entry);
+                }
                 break;
             case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_key, number)) is { } entry:
                 Drop(entry);

@@ -30,6 +30,7 @@ internal sealed class TopicProcedure : StateProcedure
             && call.Key.Length <= Topics.Prefix.Length + Topics.MaxName;
         if (!isTopicKey) return false;
         if (call.Kind != StateActionKind.Publish) return call.Data.Holds<TopicCall>(_ => true);
+        // A lasting event needs a publisher, because that field carries its id.
         return call.Data.Holds<EventHeader>(header =>
             header is { Priority: >= 0 and <= Topics.LowestPriority } and not { IsLasting: true, Publisher: "" });
     }

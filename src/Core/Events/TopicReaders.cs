@@ -32,6 +32,7 @@ internal sealed class TopicReaders(ComponentContext context)
 
     public string? LastTextOf(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic))?.LastText;
 
+    /// <summary>Answers a client's request now if there is something to report, and otherwise lets it wait.</summary>
     public void Read(ReadEvents read, Effects effects) =>
         Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
 
@@ -45,6 +46,7 @@ internal sealed class TopicReaders(ComponentContext context)
         _waiting.Clear();
     }
 
+    /// <summary>Applies changed entries to the copies, and answers the clients that were waiting for them.</summary>
     public void OnChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(!changed.IsWhole || changed.Removed.Count == 0);
@@ -76,6 +78,7 @@ internal sealed class TopicReaders(ComponentContext context)
     private void Read(Reader reader, Effects effects)
     {
         var passed = reader.Passed;
+        // At most one possible answer per topic. A topic with nothing for this reader only advances its position.
         var update = new List<(string Key, EventsTold Told)>();
         for (var i = 0; i < reader.Places.Length; i++)
         {
@@ -137,6 +140,7 @@ internal sealed class TopicReaders(ComponentContext context)
         for (var i = 0; i < records.Count; i++) topic.Trail.Add(records[i]);
     }
 
+    /// <summary>Applies the write or the removal of an entry to its topic's copy. Cursors are not copied.</summary>
     private void Copy(StateEntry entry, bool isThere)
     {
         if (entry.Key.Contains(Topics.Cursor)) return;
@@ -157,7 +161,8 @@ internal sealed class TopicReaders(ComponentContext context)
         if (isThere)
         {
             topic.Events[number] = entry;
-            if (entry.Data.Unpack<EventHeader>().Until is > 0 and var until) _retained.Add((until, entry.Created), key);
+            var until = entry.Data.Unpack<EventHeader>().Until;
+            if (until > 0) _retained.Add((until, entry.Created), key);
         }
         else
         {
@@ -166,6 +171,7 @@ internal sealed class TopicReaders(ComponentContext context)
         }
     }
 
+    /// <summary>A client's pending request for events.</summary>
     /// <param name="Places">
     /// For each topic, its key and the position up to which it has nothing for this reader.
     /// </param>
@@ -176,9 +182,19 @@ internal sealed class TopicReaders(ComponentContext context)
         /// null if there were none. Otherwise the reader would ask for those events again, and count them as lost once
         /// they are dropped.
         /// </summary>
-        public EventsTold? Passed => Places.Length == 1 ? null : Read.Places.Index()
-            .Where(asked => asked.Item != Places[asked.Index].Place)
-            .Select(asked => new EventsTold(Lost: 0, Events: [], Places[asked.Index].Place.After, Place: asked.Index))
-            .FirstOrDefault();
+        public EventsTold? Passed
+        {
+            get
+            {
+                if (Places.Length == 1) return null;
+                foreach (var (index, asked) in Read.Places.Index())
+                {
+                    var current = Places[index].Place;
+                    if (asked != current) return new EventsTold(Lost: 0, Events: [], current.After, Place: index);
+                }
+
+                return null;
+            }
+        }
     }
 }

@@ -22,7 +22,10 @@ public readonly partial record struct TopicHead(
 [Wire, Since(FeatureLevel.EvictionHints)]
 internal sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IReadOnlyList<ulong> Numbers);
 
-/// <summary>What the replicated state keeps of an event beside its text (<see cref="EventTold"/>).</summary>
+/// <summary>
+/// The metadata that the replicated state stores with the text of an event. <see cref="EventTold"/> explains the fields
+/// that a reader receives.
+/// </summary>
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
 /// <param name="Generation">The topic's generation. Absent only in a request, where it means the current one.</param>
 /// <param name="IsLasting">See <see cref="LastingEvent"/>.</param>
@@ -42,6 +45,7 @@ public readonly partial record struct EventHeader(
     ulong Reference = 0,
     bool NeedsTopic = false)
 {
+    /// <summary>Creates the command that publishes the text to the topic with this header.</summary>
     internal StateCommand Publishing(string topic, string text, string once = "") =>
         new(
             Conditions: [],
@@ -49,7 +53,7 @@ public readonly partial record struct EventHeader(
             once);
 }
 
-/// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
+/// <summary>The form in which a <see cref="UseTopic"/> request is stored in the replicated log.</summary>
 /// <param name="Now">If above zero, the events whose retention has expired by that time are cleared.</param>
 [Wire]
 public sealed partial record TopicCall(

@@ -63,14 +63,20 @@ public static class Topics
     /// <summary>The separator between the key of a topic and the name of a cursor.</summary>
     internal const char Cursor = '@';
 
+    /// <summary>Whether only administrators may read the topic.</summary>
     internal static bool IsSecret(ReadOnlySpan<char> topic) => ClusterTopic.Find(topic) is { IsSecret: true };
 
+    /// <summary>Returns the key under which the replicated state keeps the topic.</summary>
     internal static string KeyOf(string topic) => ClusterTopic.Find(topic)?.Key ?? Prefix + topic;
 
-    /// <summary>The key of the topic to which the entry of an event or cursor belongs.</summary>
-    internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key) =>
-        key.IndexOfAny(StateTopic.Separator, Cursor) is >= 0 and var end ? key[..end] : key;
+    /// <summary>Returns the key of the topic to which the entry of an event or cursor belongs.</summary>
+    internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key)
+    {
+        var end = key.IndexOfAny(StateTopic.Separator, Cursor);
+        return end >= 0 ? key[..end] : key;
+    }
 
+    /// <summary>Returns the reason why the name of a topic is invalid, or null if it is valid.</summary>
     internal static string? Objection(string topic)
     {
         if (topic == "" || TopicOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";

@@ -20,6 +20,7 @@ internal sealed class AttributeChanges
 
     public AttributeChange? Find(string key) => _changes.GetValueOrDefault(key);
 
+    /// <summary>Stores the requested value in the attribute's pending change, which is created if necessary.</summary>
     public AttributeChange Note(SetAttribute set)
     {
         Invariant.That(set.Name.IsValid);
@@ -65,10 +66,9 @@ internal sealed class AttributeChanges
     public IReadOnlyList<AttributeChange> ReleaseDelayed(AttributeName name)
     {
         if (_changes.Count == 0) return [];
-        var delayed = _changes.Values.Where(change => change.IsDelayed && change.Name == name with
-        {
-            Owner = change.Name.Owner,
-        }).ToArray();
+        var delayed = _changes.Values
+            .Where(change => change.IsDelayed && change.Name == (name with { Owner = change.Name.Owner }))
+            .ToArray();
         Invariant.That(!delayed.Any(change => change.IsUnderWay));
         foreach (var change in delayed) change.IsDelayed = false;
         return delayed;
@@ -79,6 +79,7 @@ internal sealed class AttributeChanges
         foreach (var change in _changes.Values) change.IsLate = true;
     }
 
+    /// <summary>Answers all waiting clients with a failure. Their changes remain pending.</summary>
     public void AnswerAll(StateOutcome outcome, Effects effects)
     {
         Invariant.That(outcome != StateOutcome.Done);
@@ -124,10 +125,13 @@ internal sealed class AttributeChange(AttributeName name)
     /// <summary>Whether the value is newer than the submitted one, and must be submitted next.</summary>
     public bool HasNewer { get; set; }
 
-    /// <summary>The command under way removes the attribute.</summary>
+    /// <summary>Whether the submitted command removes the attribute.</summary>
     public bool IsRemoving { get; set; }
 
-    /// <summary>The value was set without quorum, or in an earlier view.</summary>
+    /// <summary>
+    /// Whether the value was set without quorum, or in an earlier view. If such a write is conditional, it loses to a
+    /// conflicting one instead of being retried.
+    /// </summary>
     public bool IsLate { get; set; }
 
     /// <summary>
@@ -138,12 +142,12 @@ internal sealed class AttributeChange(AttributeName name)
     /// <summary>The revision of the attribute if no other node has written it since the last command.</summary>
     public ulong? Expected { get; set; }
 
-    /// <summary>The value was set with a delay, which may be over.</summary>
+    /// <summary>Whether the value was set with a delay, even if that delay is over by now.</summary>
     public bool IsDampened { get; set; }
 
     /// <summary>Whether the change is being held back to wait for further changes.</summary>
     public bool IsDelayed { get; set; }
 
-    /// <summary>The clients that are answered when it is done.</summary>
+    /// <summary>The clients that are answered when the change completes.</summary>
     public List<ClientCall> Waiting { get; } = [];
 }

@@ -17,7 +17,7 @@ public sealed partial record SetAttribute(
     public override ClientAccess Needs => ClientAccess.Administer;
 }
 
-/// <summary>What became of a <see cref="SetAttribute"/>.</summary>
+/// <summary>The answer to a <see cref="SetAttribute"/>, with the outcome of the change.</summary>
 [Wire(16, 1), Since(2)]
 public sealed partial record AttributeSet(StateOutcome Outcome) : ClientAnswer;
 
@@ -56,8 +56,8 @@ internal sealed partial record AttributesListed(
     internal override bool IsObservation => true;
 }
 
-/// <summary>A configured node.</summary>
-/// <param name="Id">Its number plus one, because agents take zero for none.</param>
+/// <summary>A configured node, as listed in <see cref="AttributesListed"/>.</summary>
+/// <param name="Id">The node's index plus one, because agents read zero as no node.</param>
 [Wire]
 internal sealed partial record AttributeOwner(
     [Max(AttributeName.Longest)] string Name, int Id, bool IsMember, bool IsRemote);
@@ -80,7 +80,9 @@ public readonly record struct AttributeValue(AttributeName Name, string? Value)
 
 /// <summary>Reports committed attribute changes to the components of this node.</summary>
 /// <param name="IsWhole">The list is a complete set of the attributes, not only changes.</param>
-/// <param name="IsCurrent">See <see cref="ClusterEntriesChanged"/>.</param>
+/// <param name="IsCurrent">
+/// This node has caught up with the others for the first time since its start, so nothing older is missing.
+/// </param>
 public sealed record AttributesChanged(
     IReadOnlyList<AttributeValue> Changes, bool IsWhole, bool IsCurrent = false) : Event
 {

@@ -42,7 +42,10 @@ public readonly partial record struct AttributeName(
     internal const int Longest = 128;
     private const string Promotion = "master-";
 
-    /// <summary>The score with which that node wants the promoted instance of a resource.</summary>
+    /// <summary>
+    /// Returns the name of the attribute that says how strongly a node is preferred for the promoted instance of a
+    /// resource.
+    /// </summary>
     public static AttributeName PromotionScore(string node, string resource) =>
         new(Transient, node, Promotion + resource);
 

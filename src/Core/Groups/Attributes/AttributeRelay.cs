@@ -28,10 +28,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     // By node index, in this view: the number of the last page sent, and of the last command received.
     private ulong[] _sent = new ulong[configuration.Nodes.Count];
     private ulong[] _lastReceived = new ulong[configuration.Nodes.Count];
+
+    // The remote nodes that have asked for the attributes in this view, and now receive each change.
     private NodeSet _readers;
 
     // The current view if this node is its coordinator and has quorum; else null.
     private View? _coordinatedView;
+
+    // Whether this node's copy has been up to date at some time since its start.
     private bool _wasCurrent;
 
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", Family: 30)
@@ -103,11 +107,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// <summary>
     /// Whether a remote node is allowed to have this command relayed. Only a single change of one attribute is.
     /// </summary>
-    internal static bool IsRelayed(StateCommand command) =>
-        command is { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] }
-        && action.Type == StateType.Text
-        && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
-        && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
+    internal static bool IsRelayed(StateCommand command)
+    {
+        if (command is not { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] })
+            return false;
+        return action.Type == StateType.Text
+            && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
+            && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
+    }
 
     /// <summary>
     /// Parses a marker entry into the remote node and the incarnation that issued its last command; null for other
@@ -119,6 +126,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             ? (entry.Key[Marks.Length..], incarnation)
             : null;
 
+    /// <summary>Whether this node is the up-to-date coordinator of that view, and the remote node is in it.</summary>
     private bool IsServed(NodeId node, ViewId view) =>
         _wasCurrent && _coordinatedView?.Id == view && _coordinatedView.Remotes.Contains(node);
 
@@ -147,9 +155,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         var update = new List<RelayedEntry>();
         foreach (var (key, value, revision) in changed.Entries)
         {
-            if (!key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
-                && !key.StartsWith(Marks, StringComparison.Ordinal) && !ClusterEntry.IsDecision(key))
-                continue;
+            var isForRemoteNodes = key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
+                || key.StartsWith(Marks, StringComparison.Ordinal) || ClusterEntry.IsDecision(key);
+            if (!isForRemoteNodes) continue;
             update.Add(new RelayedEntry(key, value, revision));
             if (value is null) _known.Remove(key);
             else _known[key] = update[^1];
@@ -168,9 +176,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         {
             if (bytes >= PageBytes)
             {
+                _sent[node.Index]++;
                 effects.Send(
-                    node,
-                    new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: false, page));
+                    node, new AttributesRelayed(_coordinatedView.Id, _sent[node.Index], isWhole, IsLast: false, page));
                 page = [];
                 bytes = 0;
             }
@@ -181,10 +189,11 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
-        effects.Send(
-            node, new AttributesRelayed(_coordinatedView.Id, ++_sent[node.Index], isWhole, IsLast: true, page));
+        _sent[node.Index]++;
+        effects.Send(node, new AttributesRelayed(_coordinatedView.Id, _sent[node.Index], isWhole, IsLast: true, page));
     }
 
+    /// <summary>Submits a remote node's command, guarded by a conditional update of its marker entry.</summary>
     /// <param name="revision">The expected revision of the node's marker entry.</param>
     private void Submit(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
     {
@@ -196,6 +205,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             return;
         }
 
+        // The marker's value is "INCARNATION NUMBER", which identifies the command.
         var mark = string.Create(CultureInfo.InvariantCulture, $"{_coordinatedView.LastLifeOf(from)} {asked.Number}");
         var command = new StateCommand(
             [.. asked.Command.Conditions, new(MarkOf(from), revision)],
@@ -207,12 +217,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(given.Asked.Number <= _lastReceived[given.From.Index]);
         var mark = done.Seen.FirstOrDefault(entry => entry.Key == MarkOf(given.From));
-        Invariant.That((mark?.Changed ?? 0) >= given.Revision); // Otherwise it would be retried forever.
+        var markerRevision = mark?.Changed ?? 0;
+        Invariant.That(markerRevision >= given.Revision); // Otherwise it would be retried forever.
         // An earlier coordinator may have brought the same command to the log first.
         var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
         // Retry if the command may have failed only because the marker had another revision than expected.
-        if (result.Outcome != StateOutcome.Done && (mark?.Changed ?? 0) != given.Revision)
-            Submit(given.From, given.Asked, mark?.Changed ?? 0, effects);
+        if (result.Outcome != StateOutcome.Done && markerRevision != given.Revision)
+            Submit(given.From, given.Asked, markerRevision, effects);
         else
             effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
     }

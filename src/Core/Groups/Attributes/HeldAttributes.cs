@@ -40,6 +40,7 @@ internal sealed class HeldAttributes
         return true;
     }
 
+    /// <summary>Reports the held changes when their quiet period ends. A superseded timer is ignored.</summary>
     public void OnDue(AttributeRests due, Func<AttributeName, string?> valueOf, Effects effects)
     {
         if (!_holds.TryGetValue(due.Name, out var hold) || hold.LastChange != due.Change) return;
@@ -57,8 +58,10 @@ internal sealed class HeldAttributes
         foreach (var (name, hold) in _holds.ToArray()) OnDue(new(name, hold.LastChange), valueOf, effects);
     }
 
+    /// <summary>The held changes that share one attribute name. The names differ in their owner or scope.</summary>
     private sealed record Hold(Instant Since, TimeSpan Calm, List<AttributeName> Names)
     {
+        /// <summary>The number of the change that last extended the hold. Only its timer ends the hold.</summary>
         public long LastChange { get; set; }
     }
 }

@@ -11,8 +11,8 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A node's change to its own attribute is buffered until it can be committed. A change to another node's attribute is
-/// made at once or not at all, and only if the attribute still has the revision that this node knows. So the former
-/// primary of a database, returning from a lost partition, cannot forbid the new one to be primary. Nor can it declare
+/// made at once or not at all, and only if the attribute still has the revision that this node knows. So a database's
+/// previous primary, returning from a lost partition, cannot forbid the new one to be primary. Nor can it declare
 /// its own data current: a late write of a permanent attribute loses to any write made meanwhile.
 /// <para>
 /// This folder keeps the attributes of nodes and of the cluster. <c>NodeAttributes</c> is the component on a member;
@@ -22,6 +22,7 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
+    // The name of the attribute that holds the number of routers that this node reaches.
     private const string Routers = "routers";
 
     internal static readonly Gauge KnownGauge = new("attributes", "known");
@@ -35,6 +36,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly AttributeChanges _changes = new();
     private readonly string _diskKey = AttributeName.Disk(configuration.NameOf(self)).Key;
     private HeldAttributes? _held;
+
+    // The resources in the last ScoresOverdue event.
     private string[] _overdueScores = [];
 
     // The value that this node's disk attribute should have, or null while the disk has room.
@@ -56,10 +59,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     // By remote node: the last incarnation that has registered its current boot.
     private readonly SortedDictionary<string, ulong> _renewed = new(StringComparer.Ordinal);
+
+    // On the coordinator: the event to report again once all remote nodes have registered their boot; else null.
     private StateCurrent? _awaitingRemotes;
 
-    // This member may lack changes from before its view.
+    // Whether this member may lack changes from before its view.
     private bool _isCatchingUp;
+
+    // The last view in which this node's copy was reported to be current.
     private ViewId _currentIn;
 
     // The boot to which the known attributes of this node belong.
@@ -163,9 +170,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private void OnDiskJudged(DiskLevel level, Effects effects)
     {
-        _disk = level == DiskLevel.Roomy ? null
-            : level == DiskLevel.Low ? AttributeName.DiskIsLow
-            : AttributeName.DiskIsFull;
+        _disk = level switch
+        {
+            DiskLevel.Roomy => null,
+            DiskLevel.Low => AttributeName.DiskIsLow,
+            _ => AttributeName.DiskIsFull,
+        };
         Report(AttributeName.Disk(_self), _disk, effects);
     }
 
@@ -208,10 +218,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         var late = FindUnrenewedRemotes();
         _awaitingRemotes = late.IsEmpty ? null : current;
-        effects.Raise(new AttributesCurrent(
-            late.IsEmpty
-                ? current
-                : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | late }));
+        var reported = late.IsEmpty
+            ? current
+            : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | late };
+        effects.Raise(new AttributesCurrent(reported));
     }
 
     /// <summary>
@@ -230,6 +240,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         effects.Raise(new ScoresOverdue(resources));
     }
 
+    /// <summary>Returns the remote nodes of the view whose current incarnation has not registered its boot.</summary>
     private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
         ? view.Remotes.Where(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
         : NodeSet.Empty;
@@ -247,12 +258,18 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var isIncomplete = !_wasCurrent && (hasState || !_hasVotes);
         var head = new AttributesListed(
             _self, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
-        var parts = Visible(_knownBoot == _boot ? members : members - self)
+        // This node's committed transient attributes do not count while they belong to an earlier boot.
+        var visibleNodes = _knownBoot == _boot ? members : members - self;
+        var parts = Visible(visibleNodes)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
         foreach (var part in parts) effects.Answer(get.Call, head with { Attributes = part }, part == parts[^1]);
     }
 
+    /// <summary>
+    /// Returns the attributes that agents see: the committed ones, overlaid with this node's pending changes to its
+    /// own. The attributes in the cluster file serve as defaults.
+    /// </summary>
     /// <param name="present">The nodes whose committed transient attributes count.</param>
     private IEnumerable<ListedAttribute> Visible(NodeSet present)
     {
@@ -281,6 +298,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool IsValid(SetAttribute set)
     {
         if (!set.Name.IsValid || set.Delay < TimeSpan.Zero || set.Delay > SetAttribute.MaxDelay) return false;
+        // The state of an arbitrated ticket cannot be set by a client.
         var isArbitratedTicket =
             set.Name == AttributeName.Ticket(set.Name.Owner) && configuration.FindArbitrated(set.Name.Owner) is { };
         return !isArbitratedTicket;
@@ -289,10 +307,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void OnSet(SetAttribute set, Effects effects)
     {
         var isOwn = set.Name.Owner == _self;
-        var refusal = !IsValid(set) ? StateOutcome.Invalid
-            : _changes.IsFull ? StateOutcome.Busy
-            : isOwn || _isQuorate ? default(StateOutcome?)
-            : StateOutcome.Unavailable;
+        StateOutcome? refusal = null;
+        if (!IsValid(set)) refusal = StateOutcome.Invalid;
+        else if (_changes.IsFull) refusal = StateOutcome.Busy;
+        else if (!isOwn && !_isQuorate) refusal = StateOutcome.Unavailable;
         // An equal value in an outdated copy proves nothing: a ticket may have been granted since, and a primary sets
         // the promotion scores of other nodes.
         var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _wasCurrent);
@@ -356,6 +374,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var action = change.Value is { } value
             ? new StateAction(StateActionKind.Set, key, value)
             : new StateAction(StateActionKind.Remove, key);
+        // A late change is based on the revision from its previous command, so it loses to any write made since then.
         var expected = (change.IsLate ? change.Expected : null) ?? _known.GetValueOrDefault(key).Revision;
         // Only a node's write to its own non-permanent attribute is unconditional.
         StateCondition[] conditions = change.Name.Owner == _self && change.Name.Scope != AttributeName.Permanent
@@ -391,10 +410,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// follow the first one within a round trip (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing). Changes
     /// that this node is catching up on are already old.
     /// </summary>
-    private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null
-        : name.Name == Routers ? RoutersQuietPeriod
-        : _changes.Find((name with { Owner = _self }).Key) is { IsDampened: true } ? configuration.Timing.Token
-        : null;
+    private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null : LiveQuietPeriodOf(name);
+
+    private TimeSpan? LiveQuietPeriodOf(AttributeName name)
+    {
+        if (name.Name == Routers) return RoutersQuietPeriod;
+        var ownChange = _changes.Find((name with { Owner = _self }).Key);
+        return ownChange is { IsDampened: true } ? configuration.Timing.Token : null;
+    }
 
     /// <summary>Holds a change back to debounce it. Returns false if the change must be reported at once.</summary>
     private bool TryHold(Instant now, AttributeName name, Effects effects)
@@ -425,6 +448,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             foreach (var delayed in _changes.ReleaseDelayed(name)) Submit(delayed, effects);
         }
 
+        // After the first load, register this boot if the state has another one. A remote node always registers it,
+        // because the coordinator waits for that.
         if (!_hasLoadedEntries && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
         _hasLoadedEntries = true;
         _wasCurrent = _wasCurrent || changed.IsCurrent;

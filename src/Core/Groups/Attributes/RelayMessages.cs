@@ -3,17 +3,19 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>A remote node wants all attributes from the coordinator of that view, and then each change.</summary>
+/// <summary>
+/// A remote node's subscription: it asks the coordinator of that view for all attributes, and then for each change.
+/// </summary>
 [Wire(30, 0), Since(2)]
 public sealed partial record AttributesWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>Attributes for a remote node.</summary>
-/// <param name="Number">Counts from one in each view, so that a gap is noticed.</param>
-/// <param name="IsWhole">This is a part of all attributes, and not a change.</param>
-/// <param name="IsLast">No further part follows.</param>
+/// <summary>One page of attributes that the coordinator sends to a remote node.</summary>
+/// <param name="Number">The page number. It counts from one in each view, so that a gap is noticed.</param>
+/// <param name="IsWhole">The page belongs to a complete set of the attributes, and not to a change.</param>
+/// <param name="IsLast">The page is the last one of that set or change.</param>
 [Wire(30, 1), Since(2)]
 public sealed partial record AttributesRelayed(
     ViewId View,
@@ -26,6 +28,7 @@ public sealed partial record AttributesRelayed(
 
     public override Channel Channel => Channel.Reliable;
 
+    /// <summary>The first page of a view belongs to a complete set, and a complete set has no removals.</summary>
     internal override bool IsPlausible =>
         (IsWhole || Number > 1) && !(IsWhole && Entries.Any(each => each.Value is null));
 }
@@ -43,7 +46,7 @@ public sealed partial record CommandRelayed(ViewId View, ulong Number, StateComm
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>What became of a <see cref="CommandRelayed"/>.</summary>
+/// <summary>The coordinator's answer to a <see cref="CommandRelayed"/>, with the result of the command.</summary>
 [Wire(30, 3), Since(2)]
 public sealed partial record RelayedCommandDone(ViewId View, ulong Number, StateResult Result) : Message
 {

@@ -19,9 +19,15 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
     // The entries of the list that is being received in parts.
     private List<ClusterEntry> _parts = [];
+
+    // The current view; null without quorum.
     private View? _view;
+
+    // The number of pages received in this view, and of commands completed since this node started.
     private ulong _received;
     private ulong _done;
+
+    // Whether this node has received a complete list since its start.
     private bool _wasCurrent;
 
     // The last part, while more of the same list is to come.
@@ -95,6 +101,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         effects.After(timing.Heartbeat, new RelayDue(view.Id));
     }
 
+    /// <summary>Sends the oldest pending command. It stays in the queue until the coordinator has answered.</summary>
     private void SendNext(Effects effects)
     {
         if (_view is { } view && _waiting.TryPeek(out var next))
@@ -123,6 +130,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         _wasCurrent = true;
     }
 
+    /// <summary>Updates the known operator commands from the received list, and reports all if it has any.</summary>
     private void ReportDecisions(bool isWhole, Effects effects)
     {
         var changed = _parts.FindAll(entry => ClusterEntry.IsDecision(entry.Key));

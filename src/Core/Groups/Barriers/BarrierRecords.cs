@@ -8,12 +8,15 @@ namespace Ocf.Groups;
 [Wire]
 public readonly partial record struct BarrierRules(BarrierParties Parties, int Count, NodeSet Nodes, PartyLoss OnLoss);
 
-/// <summary>What the replicated state keeps of a barrier.</summary>
+/// <summary>The state of a barrier, as stored in the replicated state.</summary>
 /// <param name="Count">The party count of the rules, minus the parties that the barrier has shrunk by.</param>
 /// <param name="Nodes">The nodes of the rules, minus those that the barrier has shrunk by.</param>
 /// <param name="Begun">The revision at which the first party entered this generation; zero before that.</param>
-/// <param name="Condemned">The nodes of stragglers. No party is released before they are off.</param>
-/// <param name="Accuser">The party whose timeout requested the fencing of those nodes.</param>
+/// <param name="Condemned">
+/// The nodes that are being fenced because their parties did not arrive in time. No party is released before they are
+/// off.
+/// </param>
+/// <param name="Accuser">The id of the party whose timeout requested that fencing; zero for none.</param>
 [Wire]
 public sealed partial record BarrierHead(
     BarrierRules Rules,
@@ -25,9 +28,9 @@ public sealed partial record BarrierHead(
     NodeSet Condemned = default,
     ulong Accuser = 0);
 
-/// <summary>What the replicated state keeps of a party.</summary>
-/// <param name="Arrival">Absent while the party does not wait.</param>
-/// <param name="Request">The request by which it has entered.</param>
+/// <summary>The state of one party of a barrier, as stored in the replicated state.</summary>
+/// <param name="Arrival">What the party specified when it entered; null while it is not waiting.</param>
+/// <param name="Request">The request by which the party has entered.</param>
 /// <param name="Entered">The revision of that request.</param>
 [Wire]
 public sealed partial record PartyEntry(

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A client is a party of a barrier for as long as this request lasts. The first party makes the barrier, and the
-/// others must name the same rules.
+/// Makes a client a party (participant) of a barrier for as long as this request stays open. The first party creates
+/// the barrier, and the others must specify the same rules. A barrier is reusable, and each round is a generation.
 /// </summary>
 /// <param name="Count">With <see cref="BarrierParties.Count"/>: how many parties a generation has.</param>
 /// <param name="Nodes">
@@ -87,12 +87,15 @@ public enum BarrierTimeout
     /// <summary>The barrier breaks for all parties.</summary>
     Break,
 
-    /// <summary>The others are released once the nodes of the stragglers are known to be off.</summary>
+    /// <summary>
+    /// The nodes of the stragglers (the parties that have not entered) are fenced. The others are released once those
+    /// nodes are known to be off.
+    /// </summary>
     Fence,
 }
 
-/// <summary>What has happened at a barrier.</summary>
-/// <param name="Barrier">The revision that made the barrier. It tells barriers of one name apart.</param>
+/// <summary>The answer that tells a party of its join, its release or another event at the barrier.</summary>
+/// <param name="Barrier">The revision that created the barrier. It distinguishes barriers of the same name.</param>
 /// <param name="Generation">Counts from one.</param>
 /// <param name="Party">The id of the party that receives this answer.</param>
 /// <param name="Parties">
@@ -109,6 +112,7 @@ public sealed partial record BarrierTold(
     [Max(SessionLimits.Programs)] IReadOnlyList<BarrierParty> Parties,
     [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes) : ClientAnswer;
 
+/// <summary>The event that a <see cref="BarrierTold"/> reports.</summary>
 public enum BarrierOutcome
 {
     Joined,

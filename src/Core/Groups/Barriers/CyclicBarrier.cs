@@ -13,10 +13,11 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     /// <summary>The barrier breaks if stragglers are not known to be off after this time.</summary>
     private static readonly TimeSpan FenceTimeout = TimeSpan.FromMinutes(2);
 
+    /// <summary>The parties that have entered and are not yet released, in the order of their entry.</summary>
     private IEnumerable<Party> Waiting =>
         Members.Where(party => party.Data.Arrival is not null).OrderBy(party => party.Data.Entered);
 
-    /// <summary>The nodes that the generation still waits for; none where any party will do.</summary>
+    /// <summary>The nodes that the generation still waits for. Empty if the barrier only counts parties.</summary>
     private NodeSet Stragglers => Head.Rules.Parties == BarrierParties.Joined
         ? NodesOf(Members.Where(party => party.Id <= Head.Begun && party.Data.Arrival is null))
         : Head.Nodes - NodesOf(Waiting);
@@ -76,13 +77,28 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
         var timeout = member.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
-        if (areNodesOff) OnFenced(member);
+        if (areNodesOff)
+        {
+            OnFenced(member);
+        }
         else if (timeout == BarrierTimeout.Withdraw)
+        {
             EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
+        }
         else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser)
+        {
+            // For the accuser, the timer means that the fencing has taken too long.
             Break(BarrierOutcome.TimedOut, stragglers);
-        else if (!Head.Condemned.IsEmpty) SetTimer(member, FenceTimeout);
-        else Condemn(member, stragglers);
+        }
+        else if (!Head.Condemned.IsEmpty)
+        {
+            // Another party has already requested the fencing, so wait for its result.
+            SetTimer(member, FenceTimeout);
+        }
+        else
+        {
+            Condemn(member, stragglers);
+        }
     }
 
     protected override void OnGone(IReadOnlyList<Party> gone, bool hasDied)
@@ -156,7 +172,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         _ => true,
     };
 
-    /// <summary>A generation begins. A barrier that has shrunk grows by the parties that have joined since.</summary>
+    /// <summary>Begins a generation. A barrier that has shrunk grows by the parties that have joined since.</summary>
     private void Begin() => Head = Head with
     {
         Begun = State.Revision,
@@ -179,6 +195,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         Head = Head with { Generation = Head.Generation + 1, Begun = 0 };
     }
 
+    /// <summary>Asks the party's client to fence the stragglers, or breaks the barrier if that is unsafe.</summary>
     private void Condemn(Party accuser, NodeSet stragglers)
     {
         Invariant.That(Head.Condemned.IsEmpty && Head.Rules.Parties != BarrierParties.Count);
@@ -202,7 +219,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         foreach (var party in Members.FindAll(each => Head.Condemned.Contains(each.Call.Node)))
             Remove(party, new ProgramRefused(RefusalReason.Lost, "this node was fenced as a straggler"));
         Head = Head with { Nodes = Head.Nodes - Head.Condemned, Condemned = NodeSet.Empty, Accuser = 0 };
-        // Another party may have withdrawn meanwhile.
+        // Restart the accuser's timeout, because another party may have withdrawn meanwhile and delay the release.
         SetTimer(accuser, accuser.Data.Arrival?.Timeout);
     }
 

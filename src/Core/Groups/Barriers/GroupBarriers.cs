@@ -69,6 +69,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, Session: null, rules.Pack()));
     }
 
+    /// <summary>Returns the reason why a request is invalid, or null if it is valid.</summary>
     private string? Objection(ClientRequest request) => request switch
     {
         JoinBarrier { Parties: BarrierParties.Count, Count: < 1 or > SessionLimits.Programs } =>
@@ -94,8 +95,10 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     /// </summary>
     private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
         ? call.Data.Holds<BarrierRules>(AreValid)
-        : call.Data.Holds<BarrierArrival>(arrival =>
-            !(arrival.Timeout < TimeSpan.Zero || arrival.Timeout > SessionLimits.Timeout));
+        : call.Data.Holds<BarrierArrival>(HasValidTimeout);
+
+    private static bool HasValidTimeout(BarrierArrival arrival) =>
+        arrival.Timeout is not { } timeout || (timeout >= TimeSpan.Zero && timeout <= SessionLimits.Timeout);
 
     private static bool AreValid(BarrierRules rules)
     {

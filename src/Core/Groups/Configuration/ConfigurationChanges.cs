@@ -38,6 +38,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private readonly RevisionEntries _entries = new();
     private readonly RevisionIntake _intake = new();
     private AgreedText _newest = configuration.Agreed;
+
+    // Caches the digest of the text that was hashed last.
     private (string Text, ulong Digest) _digested = ("", 0);
 
     // Writes the newest revision back into a replicated state that has lost it. Null while that is not needed.
@@ -54,9 +56,17 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     // A view that will settle the running revision once its members' heartbeats show the same settings.
     private View? _unsettled;
+
+    // The number of the last revision that this node has recorded on disk as settled.
     private ulong _written;
+
+    // The cluster's protocol level, as far as this node knows it.
     private int _level;
+
+    // Whether a heartbeat from a peer with another configuration has arrived.
     private bool _hasHeardPeer;
+
+    // Whether this node's copy of the replicated state has been up to date at some time since its start.
     private bool _wasCurrent;
 
     // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
@@ -65,6 +75,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     // Set while the cluster file may be from another history: how and when the node started, and the peers that may be
     // sent its revision.
     private (Started Start, Instant At, NodeSet Trusted)? _leftover;
+
+    // Set on a remote node of a recovered cluster, whose revision may be from the abandoned history.
     private bool _givesNothing;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", Family: 12)
@@ -84,7 +96,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     };
 
     /// <summary>
-    /// The newest revision that this node knows to be settled, by its own observation or from a peer.
+    /// The newest revision that this node knows to be settled, by its own observation or from a peer. A revision is
+    /// settled once a majority has formed a view with its votes.
     /// </summary>
     public ChangeSettled Settled { get; private set; } = new(Number: 0, NodeSet.Empty);
 
@@ -96,10 +109,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
            select _entries.Read(number),
     ];
 
-    /// <summary>The key of a change. The keys are in the order of the numbers.</summary>
+    /// <summary>Returns the key of a revision. The number is padded, so that the keys sort by number.</summary>
     public static string KeyOf(ulong number) => Prefix + number.ToString("D10", CultureInfo.InvariantCulture);
 
-    /// <summary>The number of the change of that key; zero if the key is not that of a change.</summary>
+    /// <summary>Returns the revision number in a key; zero if the key is not that of a revision.</summary>
     public static ulong NumberOf(string key) =>
         key.StartsWith(Prefix, StringComparison.Ordinal)
         && ulong.TryParse(key.AsSpan(Prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -120,8 +133,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         // A node with an empty disk ignores revisions until a heartbeat has brought the protocol level (LevelAdopted).
         // They are sent again.
         _hasHeardPeer |= input.Event is PeerDiffers;
-        if (input.Event is ChangeGiven or RevisionPart && _level < FeatureLevel.ConfigurationChanges
-            && !_hasHeardPeer && !isRemote) return;
+        var carriesRevision = input.Event is ChangeGiven or RevisionPart;
+        var awaitsLevel = _level < FeatureLevel.ConfigurationChanges && !_hasHeardPeer && !isRemote;
+        if (carriesRevision && awaitsLevel) return;
         switch (input.Event)
         {
             case Started started:
@@ -236,6 +250,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// </summary>
     private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
     {
+        // A hand-edited file that excludes a peer is dropped, unless the edit changed the votes.
         _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
         Ask(differs.Node, effects);
         if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) Offer(now, differs.Node, effects);
@@ -280,6 +295,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 _leftover = null;
                 break;
             case PeerDiffers peer when _leftover is var (start, at, trusted):
+                // A cluster id of zero means that the peer knows no cluster.
                 var isTrusted = peer.Cluster == 0
                     ? input.Now - at > configuration.Timing.Patience
                     : !start.IsEvidenceForeignTo(peer.Cluster);
@@ -324,6 +340,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         return order > 0;
     }
 
+    /// <summary>
+    /// Asks a peer for newer revisions. A node that drops its hand-edited file also asks for that revision itself.
+    /// </summary>
     private void Ask(NodeId peer, Effects effects) =>
         effects.Send(peer, new ChangeWanted(_dropsEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
 
@@ -334,15 +353,19 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         return _digested.Digest;
     }
 
+    /// <summary>Sends a short revision whole, or one part of a long one, unless the peer must not get it.</summary>
     private void Give(NodeId to, AgreedText revision, int part, Effects effects)
     {
         var number = revision.Number;
         var text = revision.Text;
         var parts = RevisionEntries.CountParts(revision.Text);
-        if (part >= parts || _givesNothing || _leftover?.Trusted.Contains(to) == false) return;
-        effects.Send(to, parts == 1
-            ? new ChangeGiven(number, text)
-            : new RevisionPart(number, DigestOf(revision), part, parts, RevisionEntries.PartOf(text, part)));
+        var isWithheld = _givesNothing || _leftover?.Trusted.Contains(to) == false;
+        if (part >= parts || isWithheld) return;
+        if (parts == 1)
+            effects.Send(to, new ChangeGiven(number, text));
+        else
+            effects.Send(
+                to, new RevisionPart(number, DigestOf(revision), part, parts, RevisionEntries.PartOf(text, part)));
     }
 
     /// <summary>
@@ -384,6 +407,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }
 
+    /// <summary>Sends the revisions unasked to the nodes that cannot request them, at most once per interval.</summary>
     private void Offer(Instant now, NodeId to, Effects effects)
     {
         _cannotAsk += to;
@@ -393,6 +417,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         _nextOffer = now + BetweenOffers;
     }
 
+    /// <summary>Makes a revision the newest known one, forwards it to the remote nodes, and reports it here.</summary>
     private void Learn(AgreedText revision, Effects effects)
     {
         Invariant.That(revision.Number >= _newest.Number);

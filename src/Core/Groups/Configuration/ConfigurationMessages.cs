@@ -2,16 +2,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Asks a node with another configuration for a change that the sender does not know.</summary>
-/// <param name="After">The last change that the sender knows.</param>
-/// <param name="Digest">The digest of that change's text; zero if the sender does not have the text.</param>
+/// <summary>Asks a node with another configuration for the revisions that the sender does not know.</summary>
+/// <param name="After">The number of the last revision that the sender knows.</param>
+/// <param name="Digest">The digest of that revision's text; zero if the sender does not have the text.</param>
 [Wire(12, 0), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
 {
     internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
 }
 
-/// <summary>A configuration that members have agreed on.</summary>
+/// <summary>Carries the whole text of a committed revision of the configuration to a peer.</summary>
 /// <param name="Number">The revision number.</param>
 [Wire(12, 1), Since(2)]
 public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message
@@ -47,12 +47,17 @@ public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntri
 [Wire(12, 2), Since(2)]
 public sealed partial record ChangeSettled(ulong Number, NodeSet Nodes) : Message;
 
-/// <summary>The newest <see cref="ChangeSettled"/> that this node has been part of.</summary>
+/// <summary>
+/// The record on disk of the newest revision that this node has itself seen settle (see <see cref="ChangeSettled"/>).
+/// </summary>
 [Wire(12, 32), Since(2)]
 public sealed partial record SettledRecord(ulong Number, NodeSet Nodes) : Record;
 
 /// <summary>A peer has reported a newer <see cref="ChangeSettled"/>.</summary>
 internal sealed record RevisionSettled(ChangeSettled Change) : Event;
 
-/// <summary>That node is missing from this node's configuration, and may have a revision that adds it.</summary>
+/// <summary>
+/// Allows this node to accept revisions from a node that is missing from its configuration, because that node may have
+/// the revision that adds it.
+/// </summary>
 internal sealed record StrangerTrusted(NodeId Node) : Event;

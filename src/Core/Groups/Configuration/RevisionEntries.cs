@@ -20,6 +20,7 @@ internal sealed class RevisionEntries
     /// </summary>
     private const int MaxKeptBytes = 1400 << 10;
 
+    // The entry of a revision that is stored in parts has this text, followed by the number of parts.
     private const string InParts = "parts ";
 
     /// <summary>
@@ -36,6 +37,7 @@ internal sealed class RevisionEntries
         where key == ConfigurationChanges.KeyOf(number)
         select number;
 
+    /// <summary>The number of the newest revision; zero if there is none.</summary>
     public ulong Newest => Numbers.LastOrDefault();
 
     public static RevisionEntries Of(IEnumerable<ClusterEntry> entries)
@@ -45,6 +47,7 @@ internal sealed class RevisionEntries
         return revisions;
     }
 
+    /// <summary>Returns the maximum length of a revision's text at a protocol level.</summary>
     public static int MaxTextAt(int level) => StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
 
     public static int CountParts(string text) => (text.Length + StateLimits.Value - 1) / StateLimits.Value;
@@ -52,18 +55,20 @@ internal sealed class RevisionEntries
     public static string PartOf(string text, int index) =>
         text[(index * StateLimits.Value)..Math.Min(text.Length, (index + 1) * StateLimits.Value)];
 
-    /// <summary>The entries of a revision. The last one commits it.</summary>
+    /// <summary>Returns the writes that store a revision. The last one commits it.</summary>
     public static IEnumerable<StateAction> WritesOf(AgreedText revision)
     {
         var number = revision.Number;
         var text = revision.Text;
         var parts = CountParts(revision.Text);
-        for (var i = 0; parts > 1 && i < parts; i++)
-            yield return new(StateActionKind.Set, KeyOf(number, i), PartOf(text, i));
+        if (parts > 1)
+            for (var i = 0; i < parts; i++)
+                yield return new(StateActionKind.Set, KeyOf(number, i), PartOf(text, i));
         var head = parts > 1 ? InParts + parts.ToString(CultureInfo.InvariantCulture) : text;
         yield return new(StateActionKind.Set, ConfigurationChanges.KeyOf(number), head);
     }
 
+    /// <summary>Applies the write or the removal of an entry of the replicated state.</summary>
     /// <returns>False if the entry does not belong to a revision.</returns>
     public bool Apply(ClusterEntry entry)
     {
@@ -75,14 +80,15 @@ internal sealed class RevisionEntries
 
     public void Clear() => _entries.Clear();
 
+    /// <summary>Returns a revision with its whole text, which is joined from its parts if necessary.</summary>
     public AgreedText Read(ulong number)
     {
         var head = ValueOf(ConfigurationChanges.KeyOf(number));
-        return head.StartsWith(InParts, StringComparison.Ordinal)
-            && int.TryParse(head.AsSpan(InParts.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var parts)
-            && parts <= MaxParts
-                ? new(number, string.Concat(Enumerable.Range(0, parts).Select(i => ValueOf(KeyOf(number, i)))))
-                : new(number, head);
+        if (!head.StartsWith(InParts, StringComparison.Ordinal)) return new(number, head);
+        var countText = head.AsSpan(InParts.Length);
+        var hasCount = int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var parts);
+        if (!hasCount || parts > MaxParts) return new(number, head);
+        return new(number, string.Concat(Enumerable.Range(0, parts).Select(i => ValueOf(KeyOf(number, i)))));
     }
 
     /// <summary>
@@ -115,12 +121,8 @@ internal sealed class RevisionEntries
         var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())
         {
-            string[] keys =
-            [
-                .. Enumerable.Range(0, MaxParts).Select(i => KeyOf(number, i)).TakeWhile(_entries.ContainsKey)
-                    .Reverse(),
-                ConfigurationChanges.KeyOf(number),
-            ];
+            var partKeys = Enumerable.Range(0, MaxParts).Select(i => KeyOf(number, i)).TakeWhile(_entries.ContainsKey);
+            string[] keys = [.. partKeys.Reverse(), ConfigurationChanges.KeyOf(number)];
             bytes += keys.Sum(key => ValueOf(key).Length);
             count++;
             if (count > MaxKept || bytes > MaxKeptBytes) expired.InsertRange(0, keys);

@@ -13,7 +13,8 @@ internal sealed class RevisionIntake
     private (ulong Number, ulong Digest) _fetched;
     private Instant _askedAt;
 
-    /// <returns>The revision, once it is whole.</returns>
+    /// <summary>Stores a received part, and asks its sender for the next one.</summary>
+    /// <returns>The revision, once all parts have arrived and match the digest; else null.</returns>
     public AgreedText? Receive(in Input input, RevisionPart part, TimingOptions timing, Effects effects)
     {
         var silence = input.Now - _askedAt;

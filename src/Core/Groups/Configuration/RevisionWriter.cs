@@ -11,8 +11,10 @@ namespace Ocf.Groups;
 /// <param name="seen">The history that the revision follows.</param>
 /// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
 internal sealed class RevisionWriter(
-    AgreedText revision, RevisionEntries seen, StateAuthor? author = null, IEnumerable<StateCommand>? preparations =
-        null)
+    AgreedText revision,
+    RevisionEntries seen,
+    StateAuthor? author = null,
+    IEnumerable<StateCommand>? preparations = null)
 {
     /// <summary>
     /// The number of removals that fit into a command beside a full value. The next revision removes the rest.
@@ -30,9 +32,13 @@ internal sealed class RevisionWriter(
 
     public bool IsCommitted => _writes.Count == 0;
 
-    /// <summary>The next command commits the revision.</summary>
+    /// <summary>Whether the next command is the one that commits the revision.</summary>
     public bool IsAtLast => _writes.Count == 1 && _preparations.Count == 0;
 
+    /// <summary>
+    /// Returns the next command to submit: a preparation, or else the next write. The last write also removes expired
+    /// revisions. The command's completion event carries <paramref name="purpose"/>.
+    /// </summary>
     public ComponentCommand Next(object purpose)
     {
         if (_preparations.TryPeek(out var first)) return new ComponentCommand(first, purpose);

@@ -10,11 +10,13 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class DeliveryBuffer(SubscriptionList subscriptions, QuorumRules quorum)
 {
+    // The subscriptions that have buffered messages, and those whose answers wait for a quorum decision.
     private readonly List<GroupSubscription> _hearing = [];
     private readonly List<GroupSubscription> _held = [];
 
     public bool IsAllDelivered => _hearing.Count == 0;
 
+    /// <summary>Buffers a message for this node's clients in the group.</summary>
     /// <param name="only">The only client that receives the message; null for all of the group.</param>
     public void Receive(string group, MessageTold message, ProgramCall? only)
     {

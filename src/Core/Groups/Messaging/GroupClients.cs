@@ -23,7 +23,8 @@ internal sealed class GroupClients
     private View? _begun;
     private ulong _view;
 
-    // Null unless that view ends with a loss of nodes.
+    // The notice that the view ends with a loss of nodes. Set only while the remaining items of such a view are
+    // delivered.
     private GroupViewEnds? _ends;
 
     public GroupClients(ComponentContext node, GroupTable table, OwnItems own)
@@ -48,6 +49,7 @@ internal sealed class GroupClients
 
     public DeliveryBuffer Deliveries { get; }
 
+    /// <summary>Handles a client's request to join a group as a member, or to listen to it.</summary>
     /// <param name="view">
     /// Null between two views. A listener then receives the member list when the next view begins.
     /// </param>
@@ -66,7 +68,10 @@ internal sealed class GroupClients
         else if (view is not null) subscription.ReportAll(view, _table.MembersOf(join.Group), effects);
     }
 
-    /// <summary>A client wants no more answers, or has died.</summary>
+    /// <summary>
+    /// Removes the subscription of a client that has ended its call or died. The group is told if the client was a
+    /// member, or had begun a long message.
+    /// </summary>
     public void End(CallEnded ended)
     {
         if (_subscriptions.Find(ended.Call) is not { } subscription) return;
@@ -107,11 +112,18 @@ internal sealed class GroupClients
         if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, place: 0, effects);
         foreach (var subscription in _subscriptions.All)
-            // A listener (a client that is not a member) that joined between two views has no member list yet.
+        {
             if (subscription is { IsMember: false, IsIn: false })
+            {
+                // A listener (a client that is not a member) that joined between two views has no member list yet.
                 subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
-            // Ask again, because members that were not asked before may admit the client.
-            else if (subscription.Deciders is not null && together != view.Nodes) _members.AskAgain(subscription);
+            }
+            else if (subscription.Deciders is not null && together != view.Nodes)
+            {
+                // Ask again, because members that were not asked before may admit the client.
+                _members.AskAgain(subscription);
+            }
+        }
     }
 
     /// <summary>Delivers the next item of the total order.</summary>
@@ -205,12 +217,15 @@ internal sealed class GroupClients
     private void OnMessage(GroupItem item)
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
+        // A part of a long message is withheld if this node lacks an earlier part.
         var isReported = !(item.IsPart || item.IsRest) || _long.OnPart(item);
+        // A request for the group's state may have been waiting for the last part.
         if (item is { IsRest: true, IsPart: false }) _states.Ask(item.Group);
         if (!isReported) return;
         Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
-        Deliveries.Receive(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
+        ProgramCall? recipient = item.Kind == GroupItemKind.Said ? null : item.To;
+        Deliveries.Receive(item.Group, message, recipient);
     }
 }

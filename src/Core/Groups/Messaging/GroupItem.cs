@@ -121,7 +121,9 @@ public sealed partial record GroupItem(
     internal bool IsIntroduction =>
         Kind is GroupItemKind.Present or GroupItemKind.Unfinished or GroupItemKind.Announced;
 
-    /// <inheritdoc cref="Message.IsPlausible"/>
+    /// <summary>
+    /// Whether a correct node could have sent the item: its sender has an incarnation, and its fields suit its kind.
+    /// </summary>
     internal bool IsPlausible => From.Life > 0 && Kind switch
     {
         GroupItemKind.Said => About == 0,

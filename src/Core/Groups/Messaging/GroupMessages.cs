@@ -1,6 +1,7 @@
 using Ocf.Kernel;
 using Ocf.Nodes;
 
+// Message 0 of family 11 is no longer in use, and its number must not be used again.
 [assembly: Retired(11, 0)]
 
 namespace Ocf.Groups;
@@ -71,7 +72,8 @@ public sealed partial record ItemsOrdered(
 }
 
 /// <summary>
-/// Sent to the coordinator of a new view: how much of the previous view's order the sender has received.
+/// A member's report to the coordinator of a new view: how much of the previous view's order it has received. This is
+/// the first step of the flush protocol between two views (<see cref="OrderChange"/>).
 /// </summary>
 /// <param name="Last">
 /// The id of the last total order that the member took part in; default in a new incarnation.
@@ -132,7 +134,7 @@ public sealed partial record ItemsWanted(ViewId View, OrderId Last, ulong From) 
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Items of the last view, for a member that lacks them.</summary>
+/// <summary>Answers <see cref="ItemsWanted"/> with items of the previous view that the member lacks.</summary>
 [Wire(11, 5), Since(2)]
 public sealed partial record ItemsAgain(
     ViewId View, ulong First, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items) : Message

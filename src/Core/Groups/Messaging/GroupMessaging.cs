@@ -37,6 +37,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     // _change is set between two views, and _turns within a view.
     private OrderChange? _change;
     private Turns? _turns;
+
+    // Whether the zero-delay timer for sending (ItemsDue) is pending.
     private bool _isDue;
 
     public GroupMessaging(ComponentContext node)
@@ -202,7 +204,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// </summary>
     private bool Admits(NodeId from, Message message, Effects effects)
     {
-        if ((_change?.View ?? _turns?.View) is not { } view || OrderScreen.ViewOf(message) != view.Id) return true;
+        var view = _change?.View ?? _turns?.View;
+        if (view is null || OrderScreen.ViewOf(message) != view.Id) return true;
         if (!OrderScreen.MaySend(from, message, _self, view))
         {
             effects.Reject(from, message);
@@ -296,6 +299,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Deliver(isEnding: false, effects);
     }
 
+    /// <summary>Delivers the items that are ready. While a view is ending, it delivers all without pausing.</summary>
     private void Deliver(bool isEnding, Effects effects)
     {
         while ((isEnding || !MustPause(effects)) && _stream.Next(isEnding) is { } item)

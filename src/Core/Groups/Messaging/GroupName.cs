@@ -24,8 +24,8 @@ public static class GroupName
         ArgumentOutOfRangeException.ThrowIfZero(bytes.Length);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(bytes.Length, GroupItem.MaxName);
         var text = Encoding.UTF8.GetString(bytes);
-        return Utf8.IsValid(bytes) && !text.Any(char.IsControl) && !text.StartsWith(Prefix, StringComparison.Ordinal)
-            ? text
-            : Prefix + Convert.ToBase64String(bytes);
+        var isUsableAsText =
+            Utf8.IsValid(bytes) && !text.Any(char.IsControl) && !text.StartsWith(Prefix, StringComparison.Ordinal);
+        return isUsableAsText ? text : Prefix + Convert.ToBase64String(bytes);
     }
 }

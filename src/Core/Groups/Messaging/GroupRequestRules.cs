@@ -13,8 +13,10 @@ internal static class GroupRequestRules
         if (NodesOf(join.Voters, configuration) is not { } voters) return null;
         var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
-            if (NodesOf(names, configuration) is { } set) sets.Add(set);
-            else return null;
+        {
+            if (NodesOf(names, configuration) is not { } set) return null;
+            sets.Add(set);
+        }
         // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have
         // quorum.
         var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
@@ -24,13 +26,15 @@ internal static class GroupRequestRules
         // Clients that list the same sets in another order name the same rules.
         var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
-        if (rules is { Quorum: GroupQuorumRule.None } and ({ NeedsCluster: true } or { IsPrimaryOnly: true }))
+        // Rules that refer to quorum, and name no quorum rule of their own, use the cluster's quorum.
+        if (rules.Quorum == GroupQuorumRule.None && (rules.NeedsCluster || rules.IsPrimaryOnly))
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
         return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
             ? join with { Rules = rules }
             : null;
     }
 
+    /// <summary>Whether a client may request this kind of action, and its fields suit that kind.</summary>
     public static bool IsValid(ActInGroup act) => act.Kind switch
     {
         // A longer text would make the member list unreadable for every member.
@@ -41,13 +45,15 @@ internal static class GroupRequestRules
         _ => false,
     };
 
-    /// <returns>Null if a name is unknown.</returns>
+    /// <summary>Parses node names that are separated by commas. Returns null if a name is unknown.</summary>
     private static NodeSet? NodesOf(string names, ClusterConfiguration configuration)
     {
         var nodes = NodeSet.Empty;
         foreach (var name in names.Split(',', StringSplitOptions.RemoveEmptyEntries))
-            if (configuration.FindNode(name) is { } node) nodes += node;
-            else return null;
+        {
+            if (configuration.FindNode(name) is not { } node) return null;
+            nodes += node;
+        }
         return nodes;
     }
 }

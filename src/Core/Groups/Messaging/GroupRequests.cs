@@ -63,6 +63,7 @@ public readonly partial record struct MemberJoined(
     ProgramCall Id, [Max(255)] string Node, [Max(GroupItem.MaxName)] string Text, bool WasThere,
     ProgramProcess? Process = null);
 
+/// <summary>A member that is no longer in its group, and the reason.</summary>
 [Wire]
 public readonly partial record struct MemberGone(ProgramCall Id, GoneReason Reason);
 
@@ -118,6 +119,7 @@ public sealed partial record GroupStateTold(
     GroupStateStep Step, ProgramCall Member, [Max(GroupItem.MaxContent)] Payload Content, ulong Request = 0)
     : ClientAnswer;
 
+/// <summary>The steps of a state transfer that a <see cref="GroupStateTold"/> reports.</summary>
 public enum GroupStateStep
 {
     /// <summary>This member must send its current state to another one.</summary>
@@ -129,6 +131,7 @@ public enum GroupStateStep
     /// <summary>The state will include all messages up to this point.</summary>
     Begins,
 
+    /// <summary>A part of the state. More parts follow.</summary>
     Part,
 
     /// <summary>The last part.</summary>
@@ -232,10 +235,14 @@ public sealed partial record ActInGroup(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>What became of a request in a group.</summary>
+/// <summary>
+/// The outcome of a <see cref="SayInGroup"/> or <see cref="ActInGroup"/>. It is also the last answer to a
+/// <see cref="JoinGroup"/> whose client was refused or expelled.
+/// </summary>
 [Wire(11, 20), Since(2)]
 public sealed partial record SaidInGroup(GroupOutcome Outcome) : ClientAnswer;
 
+/// <summary>The outcomes that a <see cref="SaidInGroup"/> reports.</summary>
 public enum GroupOutcome
 {
     /// <summary>
@@ -291,13 +298,16 @@ public enum GroupOutcome
 [Wire(11, 21), Since(2)]
 public sealed partial record ListGroups([Max(GroupName.MaxText)] string After) : ClientRequest;
 
-/// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
+/// <summary>
+/// The answer to <see cref="ListGroups"/>: one page of groups, sorted by name. If the page is full, there may be more.
+/// </summary>
 [Wire(11, 22), Since(2)]
 public sealed partial record GroupsTold([Max(GroupsTold.MaxGroups)] IReadOnlyList<GroupSize> Groups) : ClientAnswer
 {
     public const int MaxGroups = 1000;
 }
 
+/// <summary>The name of a group and its number of members.</summary>
 [Wire]
 public readonly partial record struct GroupSize(
     [Max(GroupName.MaxText)] string Group, [Max(int.MaxValue)] int Members);

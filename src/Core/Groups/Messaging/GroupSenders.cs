@@ -13,6 +13,7 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>Queues one item for each message of the request, or refuses the request.</summary>
     public void Send(SayInGroup say, PendingSend speech, Effects effects)
     {
         Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
@@ -56,6 +57,7 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         }
 
         Invariant.That(say.IsPart == subscription is { IsWithinMessage: true });
+        // Start the timer that watches an unfinished long message, unless it is already running.
         if (subscription is not { IsWithinMessage: true, IsWatched: false }) return;
         subscription.IsWatched = true;
         effects.After(Timeout, new RestDue(subscription.Group, subscription.Id, Answered: null));
@@ -139,31 +141,39 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         subscription.Refusal = refusal;
     }
 
-    /// <returns>Null if the message needs quorum, and the group has none.</returns>
-    private QuorumCheck? Check(string group, GroupRules rules, bool needsQuorum) =>
-        !needsQuorum ? QuorumCheck.None
-        : rules.Quorum == GroupQuorumRule.None ? QuorumCheck.NoRule
-        : quorum.IsQuorate(group) == true ? QuorumCheck.Passed : null;
+    /// <summary>
+    /// Returns the result of the quorum check that the item carries to all nodes. Returns null if the message needs
+    /// quorum and the group has none.
+    /// </summary>
+    private QuorumCheck? Check(string group, GroupRules rules, bool needsQuorum)
+    {
+        if (!needsQuorum) return QuorumCheck.None;
+        if (rules.Quorum == GroupQuorumRule.None) return QuorumCheck.NoRule;
+        return quorum.IsQuorate(group) == true ? QuorumCheck.Passed : null;
+    }
 
+    /// <summary>Returns the reason for refusing a send request, apart from a lack of quorum; null for none.</summary>
     private GroupOutcome? WhyNot(SayInGroup say, GroupSubscription? subscription)
     {
         Invariant.That(subscription is not { IsWithinMessage: true, Refusal: not null });
         if (subscription?.Refusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
         if (subscription?.Unfinished?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
-        var lacksSubscription = subscription is null
-            && (say.IsPart || say.Member > 0); // It may be the last part of a long message.
+        // Both need an open subscription: a part, and a request that names a call, which may carry the last part.
+        var lacksSubscription = subscription is null && (say.IsPart || say.Member > 0);
         if (say.Group == "" || say.Messages.Count == 0 || lacksSubscription) return GroupOutcome.Invalid;
         if (say.Once != "" && (say.IsPart || subscription is { IsWithinMessage: true })) return GroupOutcome.Invalid;
+        // The rest of a long message ignores flow control, and is limited only by its total length.
         if (subscription?.Unfinished?.Bytes is { } unfinishedBytes)
             return unfinishedBytes + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
         if (own.IsFull) return GroupOutcome.Busy;
         if (table.RulesOf(say.Group) is not { IsClosed: true } rules) return null;
-        // A message may follow its join at once, unless that join can fail.
-        var isMember = subscription is { IsMember: true }
-            && (subscription.IsIn
-            || (!rules.AsksMembers && (subscription.Rules == default || subscription.Rules == rules)));
-        return isMember ? null : GroupOutcome.NoMember;
+        // The group is closed, so only members may send. A message may follow its join at once, unless that join can
+        // fail.
+        if (subscription is not { IsMember: true }) return GroupOutcome.NoMember;
+        if (subscription.IsIn) return null;
+        var hasMatchingRules = subscription.Rules == default || subscription.Rules == rules;
+        return !rules.AsksMembers && hasMatchingRules ? null : GroupOutcome.NoMember;
     }
 }
 

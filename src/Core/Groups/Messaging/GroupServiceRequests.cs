@@ -6,7 +6,10 @@ namespace Ocf.Groups;
 [Wire(11, 28), Since(2)]
 public sealed partial record AskGroupService : ClientRequest;
 
-/// <summary>The limits of messages and the state of flow control, which all groups on a node share.</summary>
+/// <summary>
+/// The answer to <see cref="AskGroupService"/>: the limits of messages and the state of flow control, which all groups
+/// on a node share.
+/// </summary>
 /// <param name="LargestAtomic">The size in bytes of the largest message that is ordered as a single item.</param>
 /// <param name="MaxWaiting">The node accepts no more messages once this many bytes are waiting to be ordered.</param>
 /// <param name="Waiting">The number of bytes that are waiting to be ordered.</param>

@@ -17,9 +17,11 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     private static readonly GroupQuorumTold Loss = new(IsQuorate: false);
 
     private readonly List<MessageTold> _received = [];
+
+    // The packed id of the last view whose end was reported to the client.
     private ulong _endedView;
 
-    // Null unless its answers wait for a decision on quorum.
+    // The answers that wait for a quorum decision; null while answers are sent at once.
     private List<ClientAnswer>? _held;
 
     public ClientCall Call => call;
@@ -127,7 +129,10 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         Invariant.That(!IsIn && _received.Count == 0);
         IsIn = true;
         MemberJoined[] all =
-            [.. members.Select(each => DescribeMember(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
+        [
+            .. members.Select(
+                each => DescribeMember(each.Key, each.Value.Text, each.Value.Process, wasThere: each.Key != id)),
+        ];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
             Send(new GroupChanged(view.Id.Packed, part, Gone: []), effects);
         ReportView(view, effects);
@@ -141,9 +146,11 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         Send(new GroupViewBegins(view.Id.Packed, nodes), effects);
     }
 
-    public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
-        Send(
-            new GroupChanged(view, [DescribeMember(joined, member.Text, member.Process, wasThere)], Gone: []), effects);
+    public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects)
+    {
+        var description = DescribeMember(joined, member.Text, member.Process, wasThere);
+        Send(new GroupChanged(view, [description], Gone: []), effects);
+    }
 
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
     public void ReportEnds(GroupViewEnds ends, Effects effects)

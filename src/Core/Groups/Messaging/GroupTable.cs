@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What all nodes know of a member.</summary>
+/// <summary>One member of a process group in the <see cref="GroupTable"/>.</summary>
 /// <param name="Text">The text that describes the member.</param>
 /// <param name="Rules">The rules of the group when the member joined.</param>
 /// <param name="Donor">The member that it has asked for the state.</param>
@@ -34,7 +34,7 @@ internal sealed class GroupTable
     /// </summary>
     public GroupRules? RulesOf(string group) => _groups.TryGetValue(group, out var entry) ? entry.Rules : null;
 
-    /// <summary>A member that can give the state of the group to others; null if there is none.</summary>
+    /// <summary>Returns a member that can give the state of the group to others; null if there is none.</summary>
     public ProgramCall? KeeperOf(string group)
     {
         foreach (var (id, member) in MembersOf(group))
@@ -49,15 +49,14 @@ internal sealed class GroupTable
     public IReadOnlyList<GroupSize> After(string name)
     {
         Invariant.That(_groups.Values.All(entry => entry.Members.Count > 0));
-        return
-        [
-            .. (from entry in _groups
-                where string.CompareOrdinal(entry.Key, name) > 0
-                select new GroupSize(entry.Key, entry.Value.Members.Count)).Take(GroupsTold.MaxGroups),
-        ];
+        var laterGroups =
+            from entry in _groups
+            where string.CompareOrdinal(entry.Key, name) > 0
+            select new GroupSize(entry.Key, entry.Value.Members.Count);
+        return [.. laterGroups.Take(GroupsTold.MaxGroups)];
     }
 
-    /// <returns>False if it is a member already.</returns>
+    /// <summary>Adds a member, and creates the group if necessary. Returns false if it is a member already.</summary>
     public bool Add(string group, ProgramCall id, MemberEntry member)
     {
         Invariant.That(id.Life > 0);
@@ -71,7 +70,7 @@ internal sealed class GroupTable
         return true;
     }
 
-    /// <returns>The member as it is now; null if there is none.</returns>
+    /// <summary>Updates a member's entry and returns the new one; null if there is no such member.</summary>
     public MemberEntry? Change(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
     {
         if (!MembersOf(group).TryGetValue(id, out var member)) return null;
@@ -81,7 +80,7 @@ internal sealed class GroupTable
         return changed;
     }
 
-    /// <returns>False if it was no member.</returns>
+    /// <summary>Removes a member, and the group with its last member. Returns false if it was no member.</summary>
     public bool Remove(string group, ProgramCall member)
     {
         if (!_groups.TryGetValue(group, out var entry) || !entry.Members.Remove(member)) return false;
@@ -115,7 +114,7 @@ internal sealed class GroupTable
         return changes;
     }
 
-    /// <summary>Removes the members on other nodes than these.</summary>
+    /// <summary>Removes all members that are not on one of these nodes.</summary>
     /// <returns>The members that are gone, by their groups.</returns>
     public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Keep(NodeSet nodes)
     {

@@ -17,6 +17,7 @@ internal sealed class IdempotencyKeys(string node)
     private readonly SortedDictionary<string, PendingSend> _speeches = new(StringComparer.Ordinal);
     private readonly Queue<string> _inOrder = new();
 
+    /// <summary>Checks a request's idempotency key, and returns the object that tracks the new send.</summary>
     /// <returns>Null if the request is answered here, and nothing is to be sent.</returns>
     public PendingSend? Admit(SayInGroup say, ulong incarnation, Effects effects)
     {
@@ -25,7 +26,8 @@ internal sealed class IdempotencyKeys(string node)
         if (say.Once == "") return speech;
         if (say.Node != node || say.Life != incarnation)
         {
-            speech.End(say.Node == "" || say.Life == 0 ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
+            var lacksNodeOrIncarnation = say.Node == "" || say.Life == 0;
+            speech.End(lacksNodeOrIncarnation ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
             return null;
         }
 

@@ -14,6 +14,8 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
 {
     // The nodes that have not finished announcing their members.
     private NodeSet _unannounced;
+
+    // Whether a merge has begun whose end has not been reported to the caller.
     private bool _haveBegun;
 
     /// <summary>
@@ -63,6 +65,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         if (unannounced.IsEmpty) own.Release();
     }
 
+    /// <summary>Queues this node's announcements: its unfinished long messages, its members, and an end mark.</summary>
     private void Announce()
     {
         Invariant.That(!_unannounced.IsEmpty);
@@ -70,11 +73,15 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
             if (own.IsOwn(id))
                 own.AddAhead(new GroupItem(GroupItemKind.Unfinished, group, id, Number: 0, Content: default));
         foreach (var group in table.Names)
-        foreach (var (id, member) in table.MembersOf(group))
-            if (own.IsOwn(id))
+        {
+            foreach (var (id, member) in table.MembersOf(group))
+            {
+                if (!own.IsOwn(id)) continue;
                 own.AddAhead(new GroupItem(
                     GroupItemKind.Present, group, id, Number: 0, member.Text, To: member.Donor, Rules: member.Rules,
                     State: member.State, About: member.Request, Process: member.Process));
+            }
+        }
         own.AddAhead(new GroupItem(GroupItemKind.Announced, Group: "", own.NextCall(), Number: 0, Content: default));
     }
 }

@@ -24,6 +24,7 @@ internal sealed class ItemStream(OrderId id)
     /// <summary>The position up to which all members of the view have every item.</summary>
     public ulong Stable { get; private set; }
 
+    /// <summary>Appends items that directly follow the last received one.</summary>
     /// <param name="first">The position of the first of the items.</param>
     public void Append(ulong first, IReadOnlyList<GroupItem> items)
     {
@@ -31,6 +32,7 @@ internal sealed class ItemStream(OrderId id)
         _items.AddRange(items);
     }
 
+    /// <summary>Advances the stable position, and drops the items that no member or client needs any more.</summary>
     public void OnStable(ulong stable)
     {
         Stable = Math.Max(Stable, stable);
@@ -44,7 +46,10 @@ internal sealed class ItemStream(OrderId id)
         Invariant.That(_before <= Stable && _before <= Delivered); // No member or client needs the dropped items.
     }
 
-    /// <summary>Returns the next item that may be delivered to clients; null if there is none.</summary>
+    /// <summary>
+    /// Returns the next item that may be delivered to clients, and counts it as delivered; null if there is none. A
+    /// safe item must wait until it is stable, or until the view ends.
+    /// </summary>
     /// <param name="isEnding">The view is over, and no member will get more of it.</param>
     public GroupItem? Next(bool isEnding)
     {
@@ -55,6 +60,7 @@ internal sealed class ItemStream(OrderId id)
         return item;
     }
 
+    /// <summary>Whether the item at that position is in the buffer.</summary>
     public bool Keeps(ulong place) => place > _before && place <= Received;
 
     /// <summary>Returns the items from a position on, as many as fit into a message.</summary>

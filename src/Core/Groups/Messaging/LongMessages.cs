@@ -12,17 +12,18 @@ internal sealed class LongMessages(SubscriptionList subscriptions)
     // The unfinished messages of which this node lacks a part, because that was sent in another partition.
     private readonly List<(string Group, ProgramCall From)> _torn = [];
 
-    // The unfinished messages during which partitions merged. Unlike _torn, this list is the same on all nodes.
+    // The unfinished messages during which partitions merged. Unlike the list above, this one is the same on all nodes.
     private readonly List<(string Group, ProgramCall From)> _divided = [];
 
     public IReadOnlyList<(string Group, ProgramCall From)> Unfinished => _unfinished;
 
     /// <summary>
-    /// Whether the group has an unfinished message that only one side of a former partition receives. No state may be
+    /// Whether the group has an unfinished message that only one side of an earlier partition receives. No state may be
     /// transferred to the other side until it ends.
     /// </summary>
     public bool IsDivided(string group) => _divided.Exists(each => each.Group == group);
 
+    /// <summary>Records a part of a long message. The last part ends the message.</summary>
     /// <returns>
     /// False if the part must not be delivered, because a client would assemble a message with a gap.
     /// </returns>
@@ -64,6 +65,7 @@ internal sealed class LongMessages(SubscriptionList subscriptions)
         if (isTorn) _torn.Add((item.Group, item.From));
     }
 
+    /// <summary>Stops tracking a client's message. Returns false if the client has no unfinished message.</summary>
     private bool End(string group, ProgramCall from)
     {
         if (!_unfinished.Remove((group, from))) return false;

@@ -22,6 +22,7 @@ internal sealed class MemberChanges(
     /// </summary>
     public void OnJoined(GroupItem item, View view, Effects effects)
     {
+        // The joining client's subscription, if that client is on this node.
         var mine = subscriptions.Find(item.Group, item.From);
         Invariant.That(view.Contains(item.From.Node) && mine is not { IsMember: false });
         if (item.Kind != GroupItemKind.Present && table.RulesOf(item.Group) is { } rules)
@@ -49,16 +50,20 @@ internal sealed class MemberChanges(
 
         // If no member has the state, the joiner starts it. It cannot do so during a long message, because it will miss
         // that message while the members that wait for the state receive it.
-        var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
-            && table.KeeperOf(item.Group) is null && !messages.Unfinished.Any(each => each.Group == item.Group);
+        var isFirst = item.State == MemberState.Wanted
+            && item.Kind != GroupItemKind.Present
+            && table.KeeperOf(item.Group) is null
+            && !messages.Unfinished.Any(each => each.Group == item.Group);
         var state = isFirst ? MemberState.Kept : item.State;
         var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
         if (!table.Add(item.Group, item.From, member)) return;
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
+        var wasThere = item.Kind == GroupItemKind.Present;
         foreach (var subscription in subscriptions.Of(item.Group))
             if (subscription != mine || subscription.IsIn)
-                subscription.ReportJoined(
-                    view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
+                subscription.ReportJoined(view.Id.Packed, item.From, member, wasThere, effects);
+
+        // A client of this node that has just joined gets the member list, the quorum, and later the group's state.
         if (mine is not { IsIn: false }) return;
         mine.IsAllowed = false;
         mine.ReportAll(view, table.MembersOf(item.Group), effects);
@@ -68,7 +73,7 @@ internal sealed class MemberChanges(
         states.OnJoined(mine);
     }
 
-    /// <summary>A member has decided about a client that wants to join.</summary>
+    /// <summary>Handles a member's decision to admit or refuse a client of this node that wants to join.</summary>
     public void OnAnswered(GroupItem item, Effects effects)
     {
         if (subscriptions.Find(item.Group, item.To) is not { Deciders: not null } subscription) return;
@@ -80,6 +85,10 @@ internal sealed class MemberChanges(
         else own.Add(subscription.Joins(GroupItemKind.Admitted));
     }
 
+    /// <summary>
+    /// Handles a client that has left, died or been expelled, and abandons its unfinished message. An item of the kind
+    /// <c>Abandoned</c> ends only the message, and the client stays a member.
+    /// </summary>
     public void OnGone(GroupItem item, ulong view, Effects effects)
     {
         Invariant.That(item.Kind is GroupItemKind.Left or GroupItemKind.Died or GroupItemKind.Expelled
@@ -121,6 +130,7 @@ internal sealed class MemberChanges(
         if (expelled.Length > 0) ReportGone(group, expelled, view, effects);
     }
 
+    /// <summary>Reports removed members to this node's clients, and repeats requests that depended on them.</summary>
     public void ReportGone(string group, MemberGone[] gone, ulong view, Effects effects)
     {
         Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
@@ -129,7 +139,7 @@ internal sealed class MemberChanges(
             subscription.Send(new GroupChanged(view, Joined: [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
-        // No member that was asked is left to let the client in.
+        // Repeat a request to join if all the members that were asked to admit the client are gone.
         foreach (var subscription in subscriptions.Of(group))
             if (subscription.Deciders?.Any(table.MembersOf(group).ContainsKey) == false)
                 AskAgain(subscription);

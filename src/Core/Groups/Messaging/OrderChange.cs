@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class OrderChange(NodeId self, ClusterConfiguration configuration, View view, ItemStream last)
 {
+    // The interval between resends doubles with each attempt, up to this many times.
     private const int MaxBackoff = 6;
 
     // On the coordinator: each member's report by node index, and the members that have all planned items.
@@ -76,10 +77,12 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         Invariant.That(view.Contains(from));
         _ends[from.Index] = ends;
         Begin(effects);
+        // Make one plan for each previous order. It ends at the furthest position that one of its members has received,
+        // and that member is the source for the others.
         var plans = new SortedDictionary<(OrderId, int), PlannedEnd>();
         foreach (var node in view.Nodes)
         {
-            if (_ends[node.Index] is not { } end) return;
+            if (_ends[node.Index] is not { } end) return; // A report is still missing.
             // Nodes that have just started have no previous order in common, so each gets its own plan.
             var key = (end.Last, end.Last == default ? node.Index : 0);
             if (!plans.TryGetValue(key, out var plan))
@@ -120,7 +123,8 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         FetchOrFinish(effects);
     }
 
-    /// <returns>True if all members have ended: the order of the new view can begin.</returns>
+    /// <summary>On the coordinator: records that a member has all planned items.</summary>
+    /// <returns>True if all members have them, so that the order of the new view can begin.</returns>
     public bool OnEnded(NodeId from)
     {
         Invariant.That(view.Coordinator == self);
@@ -129,9 +133,14 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         return _ended == view.Nodes;
     }
 
-    private bool Fits(PlannedEnd end) => end.Members.Contains(end.Source) && view.Nodes.Contains(end.Members)
-        && end.Last == last.Id && (end.Source == self ? end.Received == last.Received : end.Received >= last.Received);
+    /// <summary>Whether the part of the plan that concerns this node is consistent with what it has received.</summary>
+    private bool Fits(PlannedEnd end) =>
+        end.Members.Contains(end.Source)
+        && view.Nodes.Contains(end.Members)
+        && end.Last == last.Id
+        && (end.Source == self ? end.Received == last.Received : end.Received >= last.Received);
 
+    /// <summary>Sends this node's report and, on the coordinator, asks for missing ones. Schedules a resend.</summary>
     private void Send(int attempt, Effects effects)
     {
         Invariant.That(_isBegun && attempt <= MaxBackoff);
@@ -143,8 +152,8 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         }
 
         if (_ends[self.Index] is null) effects.Send(view.Coordinator, new OrderEnds(view.Id, last.Id, last.Received));
-        effects.After(
-            configuration.Timing.Heartbeat * (1 << attempt), new EndsDue(view.Id, Math.Min(attempt + 1, MaxBackoff)));
+        var delay = configuration.Timing.Heartbeat * (1 << attempt);
+        effects.After(delay, new EndsDue(view.Id, Math.Min(attempt + 1, MaxBackoff)));
     }
 
     private void FetchOrFinish(Effects effects)

@@ -3,10 +3,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>The order of a view begins on this node. Reported to checkers.</summary>
-/// <param name="Last">The order that this node had before it.</param>
+/// <summary>The total order of a new view begins on this node. Reported to the checkers of test runs.</summary>
+/// <param name="Last">The id of the previous order that this node took part in.</param>
 /// <param name="Delivered">How many items of that order this node has delivered to its clients.</param>
-/// <param name="Together">The members that had that order too.</param>
+/// <param name="Together">The members that took part in that order too.</param>
 public sealed record OrderBegun(View View, OrderId Last, ulong Delivered, NodeSet Together) : Event;
 
 /// <summary>This node has added items to the order of its view. Reported to checkers.</summary>

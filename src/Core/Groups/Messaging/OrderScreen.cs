@@ -3,9 +3,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>Which member may send which message about the order of a view.</summary>
+/// <summary>
+/// Checks that a message of the ordering or flush protocol comes from a member that may send it.
+/// <see cref="GroupMessaging"/> rejects the message otherwise.
+/// </summary>
 internal static class OrderScreen
 {
+    /// <summary>Returns the view that a protocol message belongs to; none for any other message.</summary>
     public static ViewId ViewOf(Message message) => message switch
     {
         ItemsOrdered batch => batch.View,
@@ -22,6 +26,10 @@ internal static class OrderScreen
         _ => ViewId.None,
     };
 
+    /// <summary>
+    /// Whether the sender is a member and has the role that the message needs. A batch may hold only the sender's own
+    /// items.
+    /// </summary>
     public static bool MaySend(NodeId from, Message message, NodeId to, View view) =>
         view.Contains(from) && message switch
         {

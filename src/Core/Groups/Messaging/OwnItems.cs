@@ -11,7 +11,7 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The most items that may wait here. A leave is accepted even beyond this limit.</summary>
     private const int Max = 65_536;
 
-    /// <summary>The most bytes of their contents.</summary>
+    /// <summary>The most bytes that the contents of the waiting items may have in total.</summary>
     private const int MaxBytes = 16 << 20;
 
     // Items that were sent and are not delivered yet, and items that wait for this node's turn.
@@ -21,6 +21,8 @@ internal sealed class OwnItems(NodeId self)
     // Items that wait until merging partitions have announced their members.
     private readonly Queue<Item> _held = new();
     private bool _isHolding;
+
+    // The last number that was assigned. Items and client ids share this counter.
     private ulong _last;
     private long _bytes;
 
@@ -29,7 +31,7 @@ internal sealed class OwnItems(NodeId self)
 
     public bool IsEmpty => Count == 0;
 
-    /// <summary>Items wait for a turn of this node.</summary>
+    /// <summary>Whether any items are waiting for this node's turn to send.</summary>
     public bool HasNew => _new.Count > 0;
 
     public bool IsFull => Count >= Max || _bytes >= MaxBytes;
@@ -40,6 +42,7 @@ internal sealed class OwnItems(NodeId self)
     /// </summary>
     public bool IsCongested => Count >= 2 * Max || _bytes >= 2 * MaxBytes;
 
+    /// <summary>The limits and the current load of this queue, as reported to clients.</summary>
     public GroupServiceTold Service => new(GroupItem.MaxContent, MaxBytes, (ulong)_bytes, IsFull);
 
     private int Count => _sent.Count + _new.Count + _held.Count;
@@ -50,17 +53,19 @@ internal sealed class OwnItems(NodeId self)
     public ProgramCall NextCall()
     {
         Invariant.That(Incarnation > 0);
-        return new ProgramCall(self, Incarnation, ++_last);
+        _last++;
+        return new ProgramCall(self, Incarnation, _last);
     }
 
+    /// <summary>Queues an item. During a merge it is held back until all nodes have announced their members.</summary>
     /// <param name="item">The item, which gets its number here.</param>
     /// <param name="speech">The request to answer once all its items are ordered.</param>
     public void Add(GroupItem item, PendingSend? speech = null) => Add(_isHolding ? _held : _new, item, speech);
 
-    /// <summary>Adds an item that passes those that are held back.</summary>
+    /// <summary>Queues an item ahead of those that are held back during a merge.</summary>
     public void AddAhead(GroupItem item) => Add(_new, item, speech: null);
 
-    /// <summary>The next items to send, as many as fit a message.</summary>
+    /// <summary>Returns as many unsent items as fit into one message, and marks them as sent.</summary>
     public IReadOnlyList<GroupItem> NextBatch()
     {
         Invariant.That(HasNew); // No item is dropped between the request for a turn and that turn.
@@ -120,7 +125,10 @@ internal sealed class OwnItems(NodeId self)
     /// Removes an item of this node from the queue once it is delivered, and reports the outcome to its request.
     /// </summary>
     /// <param name="refusal">Why no client receives the item; null if clients do.</param>
-    /// <param name="isTransitional">Nodes that are lost may lack it, and the quorum may have gone with them.</param>
+    /// <param name="isTransitional">
+    /// Whether the view is ending with a loss of nodes. The lost nodes may lack the item, and the quorum may have gone
+    /// with them.
+    /// </param>
     public void Settle(GroupItem item, GroupOutcome? refusal, bool isTransitional, Effects effects)
     {
         if (!IsOwn(item.From)) return;
@@ -137,22 +145,24 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(queue != _sent && item.Number == 0);
         Invariant.That(IsOwn(item.From));
         _bytes += item.Content.Bytes.Length;
-        queue.Enqueue(new Item(item with { Number = ++_last }, speech));
+        _last++;
+        queue.Enqueue(new Item(item with { Number = _last }, speech));
     }
 
     /// <summary>
     /// Drops an item that needs quorum. A part of a long message is replaced by an abandonment, or clients would
     /// assemble the parts around the gap.
     /// </summary>
-    private static Item? WithoutQuorum(Item own) => own switch
+    private static Item? WithoutQuorum(Item own)
     {
-        { Speech: not { NeedsQuorum: true } } => own,
-        { Content: ({ IsPart: true } or { IsRest: true }) and var part } =>
-            new Item(new(GroupItemKind.Abandoned, part.Group, part.From, part.Number, Content: default), Speech: null),
-        _ => null,
-    };
+        if (own.Speech is not { NeedsQuorum: true }) return own;
+        var part = own.Content;
+        if (!part.IsPart && !part.IsRest) return null;
+        var abandonment = new GroupItem(GroupItemKind.Abandoned, part.Group, part.From, part.Number, Content: default);
+        return new Item(abandonment, Speech: null);
+    }
 
-    /// <summary>Keeps the order of a queue, and replaces each item by another one or by none.</summary>
+    /// <summary>Replaces each item of a queue in place by the function's result, or drops it for null.</summary>
     private void Rewrite(Queue<Item> queue, Func<Item, Item?> change)
     {
         for (var left = queue.Count; left > 0; left--)
@@ -167,5 +177,6 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_bytes >= 0 && (Count > 0 || _bytes == 0));
     }
 
+    /// <summary>A queued item, and the client's request that waits for its delivery, if there is one.</summary>
     private readonly record struct Item(GroupItem Content, PendingSend? Speech);
 }

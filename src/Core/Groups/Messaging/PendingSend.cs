@@ -8,17 +8,17 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class PendingSend(ClientCall call, int messages, bool needsQuorum = false)
 {
-    // The outcome of its messages that are in the common order.
+    // The combined outcome of the messages that have been delivered so far; null before the first.
     private GroupOutcome? _soFar;
 
     public ClientCall Call { get; set; } = call;
 
-    /// <summary>Null until it is answered.</summary>
+    /// <summary>The outcome that the client was sent; null until the request is answered.</summary>
     public GroupOutcome? Outcome { get; private set; }
 
     public bool NeedsQuorum { get; set; } = needsQuorum;
 
-    /// <summary>How many of its messages are not in the common order yet.</summary>
+    /// <summary>How many of the request's messages have not been delivered yet.</summary>
     public int Left { get; private set; } = messages;
 
     /// <summary>Records the outcome of the request's next message, and answers the client after the last one.</summary>
@@ -30,7 +30,8 @@ internal sealed class PendingSend(ClientCall call, int messages, bool needsQuoru
         else _soFar = With(outcome);
     }
 
-    /// <param name="outcome">The outcome of the messages that have not been settled yet.</param>
+    /// <summary>Answers the client with the combined outcome of all its messages.</summary>
+    /// <param name="outcome">The outcome of the messages whose outcome has not been recorded yet.</param>
     public void End(GroupOutcome outcome, Effects effects)
     {
         Invariant.That(Outcome is null);

@@ -18,6 +18,7 @@ internal sealed class Sequencer(View view)
     /// <summary>The most batches that the order can be ahead of a member.</summary>
     public const int MaxAhead = MaxUnstable + MaxOpen * Turns.MaxBatches;
 
+    // The members that have asked for a turn, in the order of their requests.
     private readonly Queue<NodeId> _waiting = new();
 
     // The last position of each batch that some member has yet to confirm.
@@ -25,8 +26,12 @@ internal sealed class Sequencer(View view)
 
     // By node index: the last position that the member has confirmed.
     private readonly ulong[] _received = new ulong[NodeSet.Capacity];
+
+    // The number of turns that were granted, and of those whose last batch has arrived.
     private ulong _given;
     private ulong _ended;
+
+    // The last position of the latest batch that has a safe item.
     private ulong _lastSafe;
 
     // The position up to which every member has received all items.
@@ -65,7 +70,9 @@ internal sealed class Sequencer(View view)
     public (NodeId To, TurnGiven Turn) NextTurn()
     {
         Invariant.That(HasTurn);
-        return (_waiting.Dequeue(), new TurnGiven(view.Id, ++_given, _stable));
+        var member = _waiting.Dequeue();
+        _given++;
+        return (member, new TurnGiven(view.Id, _given, _stable));
     }
 
     public OrderStable CreateStableNotice()
@@ -75,6 +82,7 @@ internal sealed class Sequencer(View view)
         return new OrderStable(view.Id, _stable);
     }
 
+    /// <summary>Records how far a member has received the order, and recomputes the stable position.</summary>
     private void Confirm(NodeId member, ulong received)
     {
         _received[member.Index] = Math.Max(_received[member.Index], received);

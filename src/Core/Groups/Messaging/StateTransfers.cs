@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 internal sealed class StateTransfers(
     GroupTable table, SubscriptionList subscriptions, OwnItems own, LongMessages messages)
 {
+    /// <summary>Notes the long messages whose beginning a new member has missed, and requests the state.</summary>
     public void OnJoined(GroupSubscription subscription)
     {
         Invariant.That(subscription is { IsIn: true, IsMember: true, Asked: null });
@@ -43,6 +44,10 @@ internal sealed class StateTransfers(
         }
     }
 
+    /// <summary>
+    /// Handles a delivered request for the state. The donor's client is asked to send its state, and the new member's
+    /// client learns that the state will cover everything up to this position.
+    /// </summary>
     public void OnWanted(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.StateWanted && item.To != item.From);
@@ -63,6 +68,7 @@ internal sealed class StateTransfers(
         donor?.Send(new GroupStateTold(GroupStateStep.Wanted, item.From, Content: default, item.Number), effects);
     }
 
+    /// <summary>Passes a part of the state to the new member. After the last part, that member has the state.</summary>
     public void OnGiven(GroupItem item, Effects effects)
     {
         Invariant.That(item is { Kind: GroupItemKind.StateGiven, About: > 0 });
