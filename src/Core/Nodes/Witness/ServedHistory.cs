@@ -63,10 +63,10 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
     /// </summary>
     public void OnFounded(PartitionReport other, Effects effects)
     {
-        var isKin = IsRecoveryOfThisHistory(other);
-        if (!isKin || IsSuperseded) return;
         var generation = Record.Ledger.Generation;
         var parent = other.Provenance?.Parent;
+        var isKin = IsRecoveryOfThisHistory(other);
+        if (!isKin || IsSuperseded) return;
         var founders = generation == parent ? other.Members : NodeSet.Empty;
         Record = Record with { Standing = VoteStanding.Superseded, Founders = founders };
         effects.Write(Record);

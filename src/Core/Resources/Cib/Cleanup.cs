@@ -76,9 +76,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         if (instance is { IsOrphan: true, IsManaged: false }) return;
         var failures = new FailCount(state, instance, node);
         var isOutdated = _changes.HaveOutdatedFailure(instance, node);
-        var isDeleted = instance.IsOrphan && instance.Parent is null
-            && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each));
-        var isOver = failures.HasExpired || isDeleted;
+        var isOver = failures.HasExpired || IsDeletedResource(instance);
         if (node.IsAvailable && !instance.IsContainer && instance.RunningOn.Contains(node))
             isOver |= HasChangedMonitor(instance, node);
         var mustClear = isOutdated || (failures.Count > 0 && isOver);
@@ -86,6 +84,10 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
         clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
+
+    /// <summary>Whether a top-level resource is no longer configured, and a reachable node has its record.</summary>
+    private bool IsDeletedResource(Instance instance) => instance.IsOrphan && instance.Parent is null
+        && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each));
 
     /// <summary>Whether a recurring operation is still configured, but has changed since the node ran it.</summary>
     private bool HasChangedMonitor(Instance instance, Node node) =>

@@ -39,9 +39,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             OrderOnNodes([.. resource.Children.SelectMany(each => Of(each.Lead, "probe"))], Of(resource, "start"));
         else if (resource.Kind != ResourceKind.Bundle && state.Has(Quirk.ChangesInPhases)) OrderPhases(resource);
 
-        var takesTurns = resource is { Clone: not null, Definition.IsImplied: false }
+        var isSequential = resource is { Clone: not null, Definition.IsImplied: false }
             && state.Has(Quirk.InstancesTakeTurns) && (resource.Settings.IsOrdered ?? resource.Parent is not null);
-        if (takesTurns) OrderInstancesInSequence(resource);
+        if (isSequential) OrderInstancesInSequence(resource);
 
         // Mandatory anti-colocations.
         foreach (var each in resource.Primaries.Where(each => each.Score <= Score.MinusInfinity))
