@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Identifies one request of one client, uniquely for the lifetime of the cluster.</summary>
+/// <summary>
+/// Identifies one request of one client ("program" in the API), uniquely for the lifetime of the cluster.
+/// </summary>
+/// <param name="Node">The node that received the request.</param>
 /// <param name="Life">The incarnation of the node that received it.</param>
 /// <param name="Number">Grows with each request of that incarnation.</param>
 [Wire]

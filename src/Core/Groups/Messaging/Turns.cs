@@ -18,16 +18,19 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// <summary>The most batches in one turn, which is as many messages as a link has in flight.</summary>
     public const int MaxBatches = 32;
 
-    /// <summary>After so many batches a member confirms what it has, also if it wants no turn.</summary>
+    /// <summary>A member confirms after receiving this many batches, even if it has nothing to send.</summary>
     private const int MaxUnconfirmed = 16;
 
+    // Null unless this node is the coordinator of the view.
     private readonly Sequencer? _sequencer = view.Coordinator == self ? new Sequencer(view) : null;
 
     // Batches that have overtaken an earlier turn, by their first position.
     private readonly SortedDictionary<ulong, ItemsOrdered> _early = [];
 
-    // The turn whose batches come next, and the last one that was given to this member.
+    // Turns are numbered from one. This is the turn whose batches come next.
     private ulong _present = 1;
+
+    // The last turn that was granted to this member. It may send while that is the current turn.
     private ulong _mine;
     private bool _hasAsked;
     private int _unconfirmed;
@@ -35,7 +38,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
 
     public View View => view;
 
-    /// <summary>There is something for <see cref="Send"/>.</summary>
+    /// <summary>Whether <see cref="Send"/> has a confirmation, a batch or a sequencer's message to send.</summary>
     public bool IsDue => MustConfirm || _mine == _present || _sequencer is { HasUpdates: true } or { HasTurn: true };
 
     private bool WantsTurn => own.HasNew && !_hasAsked;
@@ -45,7 +48,10 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// <summary>Whether a message of this view is consistent with this member's state.</summary>
     public bool Fits(NodeId from, Message message) => message switch
     {
+        // Only the sequencer receives requests for a turn, and a member has at most one request outstanding.
         OrderConfirmed { WantsTurn: true } => _sequencer?.IsWaiting(from) == false,
+        // A grant must answer a request, and must not be for a past turn. The stable position, which every member has
+        // confirmed, cannot be beyond what this member has received.
         TurnGiven given => _hasAsked && _mine < _present && given.Turn >= _present && given.Stable <= stream.Received,
         OrderStable stable => stable.Stable <= stream.Received,
         _ => true,
@@ -98,6 +104,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         Invariant.That(_mine != _present); // Keeping a turn would block all members.
     }
 
+    /// <summary>Reports the last received position to the sequencer, and requests a turn if one is needed.</summary>
     private void Confirm(Effects effects)
     {
         Invariant.That(MustConfirm);
@@ -108,6 +115,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         else _sequencer.OnConfirmed(self, confirmed);
     }
 
+    /// <summary>On the coordinator: grants the turns that are ready, and announces a new stable position.</summary>
     private void Coordinate(Sequencer sequencer, Effects effects)
     {
         Invariant.That(view.Coordinator == self);
@@ -131,7 +139,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     private void SendOwnTurn(Effects effects)
     {
         Invariant.That(_hasAsked);
-        // No later turn can have begun.
+        // No later turn can begin before this one ends, so any buffered batch was sent out of turn.
         foreach (var early in _early.Values) Dispute(early, effects);
         _early.Clear();
         _hasAsked = false;
@@ -146,6 +154,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         }
     }
 
+    /// <summary>Appends another member's batch, unless it is out of turn or makes that turn too long.</summary>
     private void AppendIfInTurn(ItemsOrdered batch, Effects effects)
     {
         var isInTurn = _mine != _present && _sequencer?.HasOpenTurn != false;

@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class GroupQueues : IComponent
 {
+    /// <summary>The queue rules that run inside the replicated state machine.</summary>
     public static StateProcedure Procedure { get; } = new QueueProcedure();
 
     public static ComponentKind Kind { get; } = new("queues", "replicated", Family: 27)
@@ -74,6 +75,7 @@ public sealed class GroupQueues : IComponent
         }
     }
 
+    /// <summary>Undoes the worker's earlier request for a message, because the worker never saw the answer.</summary>
     private void OnReturnToQueue(ReturnToQueue unseen, Effects effects)
     {
         effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
@@ -122,6 +124,7 @@ public sealed class GroupQueues : IComponent
         StateAction action, string once, SessionSequence? session, ClientCall call, TimeSpan timeout) =>
         new(new StateCommand(Conditions: [], [action], once, Session: session), call, timeout);
 
+    /// <summary>Returns why the request is invalid; null if it is valid.</summary>
     private static string? Objection(ClientRequest request) => request switch
     {
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",

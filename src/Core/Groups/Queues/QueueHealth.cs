@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The failed messages of all queues, for the health and the metrics.</summary>
+/// <summary>Reports the failed messages of all queues as a metric and as a health warning.</summary>
 internal static class QueueHealth
 {
     /// <summary>

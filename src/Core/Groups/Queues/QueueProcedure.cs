@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The procedure of the replicated state that passes each call for a queue to its <see cref="WorkQueue"/>. Only workers
-/// have sessions.
+/// The procedure of the replicated state that passes each call for a queue to its <see cref="WorkQueue"/>. There are
+/// four kinds of call: a new message, a step in a worker's session, an edit of a message, and the timer that ends a
+/// message's pause. The first two use the key of the queue, and the others a key under the prefix for messages.
 /// </summary>
 internal sealed class QueueProcedure : StateProcedure
 {

@@ -2,18 +2,19 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What the replicated state keeps of a queue as a whole.</summary>
+/// <summary>The stored state of a queue as a whole.</summary>
+/// <param name="Length">The number of unfinished messages, including assigned and failed ones.</param>
 [Wire]
 public sealed partial record QueueHead(int Length);
 
-/// <summary>What the replicated state keeps of a message beside its text.</summary>
-/// <param name="Attempts">How often it was given to a worker.</param>
+/// <summary>The metadata that the replicated state stores beside the text of a queued message.</summary>
+/// <param name="Attempts">How often the message was given to a worker.</param>
 /// <param name="Limit">The number of attempts after which the message is set aside; zero for no limit.</param>
 /// <param name="Uncounted">
-/// Attempts that do not count: those before an operator's retry, and at level 4 the cancelled ones.
+/// Attempts that do not count: those before an operator's retry, and at protocol level 4 the cancelled ones.
 /// </param>
-/// <param name="IsFailing">It has no limit and has failed its first attempts, so it is retried with pauses.</param>
-/// <param name="IsPaused">No worker gets it until the leader ends the pause.</param>
+/// <param name="IsFailing">The message has no limit and has failed ten times, so it is retried with pauses.</param>
+/// <param name="IsPaused">No worker gets the message until the leader of the log ends the pause.</param>
 [Wire, ReleasedAt(3, 4)]
 public sealed partial record QueuedEntry(
     int Priority,
@@ -25,7 +26,8 @@ public sealed partial record QueuedEntry(
     [Since(FeatureLevel.QueueRetries)] bool IsPaused = false)
 {
     /// <summary>
-    /// The number of attempts for which a message keeps its place in the queue. At level 4 it is the default limit.
+    /// The number of attempts for which a message keeps its place in the queue. At protocol level 4 it is the default
+    /// limit.
     /// </summary>
     internal const int FirstAttempts = 10;
 
@@ -34,16 +36,24 @@ public sealed partial record QueuedEntry(
     /// <summary>Keeps the shift that doubles the pause from overflowing.</summary>
     private const ulong MaxDoublings = 32;
 
+    /// <summary>Whether the message has used up its attempts, and must now be set aside or paused.</summary>
     internal bool IsExhausted => Counted >= (Limit == 0 ? FirstAttempts : Limit);
 
+    /// <summary>Whether the message keeps its place after an unfinished attempt, instead of going last.</summary>
     internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && Counted < FirstAttempts);
 
     /// <summary>
-    /// The backoff before the next attempt: one second after the first attempts, doubling with each further one up to
-    /// the maximum.
+    /// The backoff before the next attempt. It is one second after <see cref="FirstAttempts"/> attempts, and doubles
+    /// with each further one up to the maximum.
     /// </summary>
-    internal TimeSpan Pause =>
-        TimeSpan.FromSeconds(Math.Min(1L << (int)Math.Min(Counted - FirstAttempts, MaxDoublings), MaxPauseSeconds));
+    internal TimeSpan Pause
+    {
+        get
+        {
+            var doublings = (int)Math.Min(Counted - FirstAttempts, MaxDoublings);
+            return TimeSpan.FromSeconds(Math.Min(1L << doublings, MaxPauseSeconds));
+        }
+    }
 
     private ulong Counted => Attempts - Uncounted;
 }
@@ -61,21 +71,25 @@ public enum QueueOrder
     Loose,
 }
 
-/// <summary>An <see cref="EditQueue"/>, as the log has it.</summary>
+/// <summary>An <see cref="EditQueue"/> request, in the form in which it is stored in the log.</summary>
+/// <param name="Number">The number of the message.</param>
+/// <param name="Retries">True to retry the failed message, and false to remove the message.</param>
 [Wire]
 internal sealed partial record QueueEdit(ulong Number, bool Retries);
 
-/// <summary>What the replicated state keeps of a worker.</summary>
+/// <summary>The stored state of a worker's session with a queue.</summary>
 /// <param name="Wish">
-/// The request that is waiting for a message, or that received the current one; absent for none.
+/// The worker's request for a message, which is either still waiting or has received the current one; null for none.
 /// </param>
-/// <param name="Since">The revision at which the worker has asked for a message, or has got one.</param>
-/// <param name="Message">The key of the message that it has; empty for none.</param>
+/// <param name="Since">
+/// The revision at which the worker asked for a message, or received one. In the latter case it is the message's token.
+/// </param>
+/// <param name="Message">The key of the message that the worker holds; empty for none.</param>
 [Wire]
 public sealed partial record WorkerEntry(
     ProgramCall? Wish = null, ulong Since = 0, [Max(StateLimits.Key)] string Message = "");
 
-/// <summary>What a worker does, as the log has it.</summary>
-/// <param name="Finished">The token of the message that it has finished; absent if it wants the next one.</param>
+/// <summary>A worker's request to get or to finish a message, in the form in which it is stored in the log.</summary>
+/// <param name="Finished">The token of the finished message; null if the worker asks for the next one.</param>
 [Wire]
 public sealed partial record WorkerAct(ulong? Finished);

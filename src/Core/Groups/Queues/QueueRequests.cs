@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A client puts a message into a queue. A <see cref="StateChanged"/> gives its number.</summary>
+/// <summary>
+/// A client's request to put a message into a queue. The answer is a <see cref="StateChanged"/>, whose revision is the
+/// number of the message.
+/// </summary>
 /// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
 /// <param name="Once">
 /// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
@@ -22,7 +25,7 @@ public sealed partial record PutInQueue(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A client is a worker of a queue for as long as this request lasts.</summary>
+/// <summary>A client's request to join a queue as a worker. It stays a worker while this request is open.</summary>
 [Wire(27, 17), Since(2)]
 public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) : ClientRequest
 {
@@ -49,12 +52,12 @@ public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRe
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A worker has joined, or has finished its message.</summary>
-/// <param name="Length">The messages in the queue, with those that workers have and those that have failed.</param>
+/// <summary>The answer to <see cref="JoinQueue"/> and to <see cref="FinishInQueue"/>.</summary>
+/// <param name="Length">The number of messages in the queue, including assigned and failed ones.</param>
 [Wire(27, 20), Since(2)]
 public sealed partial record QueueTold(int Length) : ClientAnswer;
 
-/// <summary>A message that is now assigned to this worker alone.</summary>
+/// <summary>The answer to <see cref="TakeFromQueue"/>: a message that is now assigned to this worker alone.</summary>
 /// <param name="Number">The message's number, unique across all queues.</param>
 /// <param name="Attempt">Counts from one how often the message was given to a worker.</param>
 /// <param name="Token">Greater than that of each earlier attempt, so it can serve as a fencing token.</param>
@@ -80,10 +83,11 @@ internal sealed partial record PutWithLimit(
 }
 
 /// <summary>
-/// A client removes a message, also one that a worker has. The <see cref="StateChanged"/> is a conflict if the queue
-/// has no such message.
+/// A client's request to remove or retry a message, even one that a worker holds. The answer is a
+/// <see cref="StateChanged"/>, which reports a conflict if the queue has no such message.
 /// </summary>
-/// <param name="Retries">Instead of removing a failed message, gives it all its attempts again.</param>
+/// <param name="Number">The number of the message.</param>
+/// <param name="Retries">True to give a failed message all its attempts again, instead of removing it.</param>
 [Wire(27, 23), Since(FeatureLevel.FailedMessages)]
 internal sealed partial record EditQueue(
     [Max(SessionLimits.Name)] string Queue,
@@ -96,8 +100,8 @@ internal sealed partial record EditQueue(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A client asks for the messages of a queue. Without quorum it waits.</summary>
-/// <param name="After">Only those with a greater number.</param>
+/// <summary>A client's request for a page of the messages of a queue. Without quorum the request waits.</summary>
+/// <param name="After">Only messages with a greater number are listed.</param>
 [Wire(27, 24), Since(FeatureLevel.FailedMessages)]
 internal sealed partial record ListQueue([Max(SessionLimits.Name)] string Queue, ulong After)
     : ClientRequest, IStateQuery
@@ -107,8 +111,8 @@ internal sealed partial record ListQueue([Max(SessionLimits.Name)] string Queue,
     public ClientAnswer AnswerFrom(StateEditor state) => new WorkQueue(state, WorkQueue.Prefix + Queue).List(After);
 }
 
-/// <summary>Some messages of a queue, in the order of their numbers.</summary>
-/// <param name="IsMore">There are later ones, for another request.</param>
+/// <summary>The answer to <see cref="ListQueue"/>: a page of messages, in the order of their numbers.</summary>
+/// <param name="IsMore">There are later messages, which the client must fetch with another request.</param>
 [Wire(27, 25), Since(FeatureLevel.FailedMessages)]
 internal sealed partial record QueueListed(
     [Max(StatePiece.MaxParts)] IReadOnlyList<ListedMessage> Messages, bool IsMore) : ClientAnswer;
@@ -117,7 +121,7 @@ internal sealed partial record QueueListed(
 /// A <see cref="PutInQueue"/> with an ordering rule. It is a separate request because a node of an earlier release
 /// would silently skip a new field.
 /// </summary>
-/// <param name="Attempts">Absent for no limit.</param>
+/// <param name="Attempts">The limit of attempts; null for no limit.</param>
 [Wire(27, 26), Since(FeatureLevel.QueueRetries)]
 internal sealed partial record PutWithOrder(
     [Max(SessionLimits.Name)] string Queue,
@@ -133,8 +137,9 @@ internal sealed partial record PutWithOrder(
 }
 
 /// <summary>
-/// A worker gives back a message that it never saw, because the answer to its last take may have crossed with its
-/// cancellation. The message keeps its place and uses up no attempt. The answer is a <see cref="QueueReturned"/>.
+/// A worker's request to give back a message that it never saw. The worker has cancelled a <see cref="TakeFromQueue"/>
+/// whose answer may already have been on its way. The message keeps its place and uses up no attempt. The answer is a
+/// <see cref="QueueReturned"/>.
 /// </summary>
 /// <param name="Take">The number of the call by which the worker has asked for the message.</param>
 [Wire(27, 27), Since(FeatureLevel.UnseenMessages)]
@@ -147,7 +152,7 @@ internal sealed partial record ReturnToQueue(ulong Take) : ClientRequest
 [Wire(27, 28), Since(FeatureLevel.UnseenMessages)]
 internal sealed partial record QueueReturned : ClientAnswer;
 
-/// <summary>A message that is not finished.</summary>
+/// <summary>One unfinished message in a <see cref="QueueListed"/> answer.</summary>
 /// <param name="Node">The node of the worker that has the message; empty if none does.</param>
 [Wire]
 internal readonly partial record struct ListedMessage(

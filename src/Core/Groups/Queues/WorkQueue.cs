@@ -12,21 +12,23 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class WorkQueue(StateEditor state, string key) : Gathering<QueueHead, WorkerEntry>(state, key)
 {
-    /// <summary>What the keys of queues and their workers begin with.</summary>
+    /// <summary>The key prefix of queues and their workers.</summary>
     public const string Prefix = "queues/";
 
-    /// <summary>What the keys of messages begin with. They do not count among the sessions.</summary>
+    /// <summary>The key prefix of messages. It differs, so that messages do not count as sessions.</summary>
     public const string MessagePrefix = "queued/";
 
     /// <summary>The most messages in one queue.</summary>
     public const int MaxLength = 10_000;
 
     /// <summary>
-    /// A message's key has a section and a number. The messages that can be handed out (the line) have their priority
-    /// as the section. These two sections hold the others, and sort after every priority.
+    /// A message's key has a section and a number, so key order is delivery order. Messages that can be handed out are
+    /// in the active sections, which are named after the priorities. These two sections hold the other messages, and
+    /// sort after every priority.
     /// </summary>
     private const string SetAside = "failed", Paused = "paused";
 
+    /// <summary>The section of the lowest priority. A message that loses its place goes to the end of it.</summary>
     private static readonly string Back = $"{PutInQueue.LowestPriority}";
 
     private readonly string _messages = StateTopic.PrefixOf(MessagePrefix + key[Prefix.Length..]);
@@ -46,7 +48,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     public StateResult Put(string text, QueuedEntry entry)
     {
         Invariant.That(entry is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0 });
-        // Half of the state stays for the cluster itself, and half of the names for queues that have only workers.
+        // Half of the state's space is left for the cluster itself, and half of the session entries for queues that
+        // have only workers.
         var isFull = Head.Length == MaxLength || State.Room < StateLimits.Total / 2
             || (Head.Length == 0 && State.Below(Prefix).Count() >= SessionLimits.Entries / 2);
         if (isFull) return new StateResult(StateOutcome.Full, Revision: 0);
@@ -69,6 +72,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         Save();
         return new StateResult(StateOutcome.Done, State.Revision);
 
+        // A message's number is the revision that created it. Only a failed message can be retried.
         bool IsMeant(StateEntry each) => each.Created == edit.Number && (!edit.Retries || HasFailed(each));
     }
 
@@ -88,6 +92,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         return new StateResult(StateOutcome.Done, State.Revision);
     }
 
+    /// <summary>Returns one page of the messages whose numbers are greater than <paramref name="after"/>.</summary>
     public QueueListed List(ulong after)
     {
         var listed = new List<ListedMessage>();
@@ -139,22 +144,25 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         foreach (var worker in gone) Requeue(worker, new WorkerEntry());
     }
 
+    /// <summary>Removes closed sessions, and assigns messages to the workers that have waited longest.</summary>
     protected override void Settle()
     {
         foreach (var gone in Members.FindAll(member => !member.IsOpen)) Remove(gone);
         var idle = Members.Where(IsIdle).OrderBy(each => each.Data.Since);
         foreach (var (worker, message) in idle.Zip(Available()).ToArray()) Give(worker, message);
         Invariant.That(Members.Count(each => MessageOf(each) is not null) <= Head.Length);
-        Invariant.That(Head.Length > 0 == State.Below(_messages).Any());
+        Invariant.That((Head.Length > 0) == State.Below(_messages).Any());
     }
 
     private static bool IsIdle(Worker worker) => worker.Data is { Wish: not null, Message: "" };
 
+    /// <summary>Returns the end of a message's key, which begins with the name of its section.</summary>
     private static ReadOnlySpan<char> PlaceOf(StateEntry message) =>
         message.Key.AsSpan(message.Key.IndexOf(StateTopic.Separator) + 1);
 
     private static bool IsInLine(StateEntry message) => char.IsAsciiDigit(PlaceOf(message)[0]);
 
+    /// <summary>Returns the assignable messages in order. None may pass a message with strict order.</summary>
     private IEnumerable<StateEntry> Available()
     {
         foreach (var message in State.Below(_messages).TakeWhile(IsInLine))
@@ -215,8 +223,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     private void Update(StateEntry message, QueuedEntry entry) => State.Put(message.Key, message.Value, entry.Pack());
 
     /// <summary>
-    /// Moves a message to another section. A key in the line is numbered by the current revision, so one command can
-    /// move several messages out of the line but only one into it.
+    /// Moves a message to another section. A key in an active section is numbered by the current revision, so one
+    /// command can move several messages out of the active sections but only one into them.
     /// </summary>
     private void Move(StateEntry message, string place, QueuedEntry entry)
     {

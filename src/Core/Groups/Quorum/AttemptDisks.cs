@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// <remarks>One list serves all attempts of a node, because a list for each would not fit a message.</remarks>
 internal static class AttemptDisks
 {
-    /// <summary>Whether an open attempt was made while that node had another disk.</summary>
+    /// <summary>Whether any report has an unresolved attempt in which the given node had another disk.</summary>
     public static bool IsReplaced(PrimaryKnown node, List<PrimaryKnown> reports) =>
         reports.Exists(each => NodesOfAttempts(each).Contains(node.From) && DiskOf(node.From, each) != node.Disk);
 
@@ -22,13 +22,18 @@ internal static class AttemptDisks
     {
         Invariant.That(reports.Count > 0, reports.Count);
         var disks = new ulong[NodeSet.Capacity];
+
+        // Start with the current disks of the nodes in this vote, and then lower them to those of the attempts.
         var named = reports[0].Nodes.Nodes;
         foreach (var each in reports) disks[each.From.Index] = each.Disk;
         foreach (var each in reports)
-        foreach (var node in NodesOfAttempts(each))
         {
-            if (!named.Contains(node) || DiskOf(node, each) < disks[node.Index]) disks[node.Index] = DiskOf(node, each);
-            named += node;
+            foreach (var node in NodesOfAttempts(each))
+            {
+                var recordedDisk = DiskOf(node, each);
+                if (!named.Contains(node) || recordedDisk < disks[node.Index]) disks[node.Index] = recordedDisk;
+                named += node;
+            }
         }
 
         // Leave out the zeros at the end.

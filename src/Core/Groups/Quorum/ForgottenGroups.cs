@@ -14,6 +14,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 {
+    // The nodes that have yet to send the names of their groups.
     private NodeSet _unheard;
     private bool _hadEmptyDisk;
 
@@ -33,6 +34,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
+
+        // If no list is stored and the node has run with other nodes, the empty set makes the next view see a change.
         _voters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
             ?? (started.HadOtherNodes ? NodeSet.Empty : configured);
     }
@@ -64,6 +67,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
             _disk = Math.Max(_disk, view.IncarnationOf(self) - 1);
             effects.Write(new RenamedDiskRecord(_disk));
         }
+
+        // If all members are newcomers, the cluster looks new, and this node cannot tell that it has lost a disk.
         var isNewcomer = wentBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
         _hadEmptyDisk |= isNewcomer;
         if (isNewcomer || _voters != configured)
@@ -87,6 +92,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     {
         Invariant.That(from != self, from, self);
         if (response.View != _view || !_unheard.Contains(from)) return false;
+
+        // A full page may be followed by more names.
         if (response.Names.Count == GroupNamesTold.MaxNames)
         {
             effects.Send(from, new GroupNamesWanted(_view, response.Names[^1]));

@@ -59,7 +59,7 @@ public sealed class GroupQuorum : IComponent
         Tells = [typeof(GroupPrimaryTried), typeof(GroupPrimaryFormed)],
     };
 
-    /// <summary>Null unless this node decides the quorum of that group.</summary>
+    /// <summary>Whether the group's members may act; null unless this node decides the quorum of that group.</summary>
     internal bool? MayAct(string group) => _quorate.TryGetValue(group, out var known) ? known.MayAct : null;
 
     public void Step(in Input input, Effects effects)
@@ -216,16 +216,25 @@ public sealed class GroupQuorum : IComponent
                 if (!goesOn) Decide(changed.Group, isOwn: false, effects);
                 var vote = VoteOf(changed.Group);
                 var voters = VotersOf(changed.Rules);
-                // All nodes must number primaries alike, and the last changes of a view arrive after the next one is
-                // installed. A node that is alone needs no protocol level for that, and with an empty disk it knows
-                // none.
-                var guarding = changed.Nodes.View >= _guardedSince?.Packed ? _view?.Nodes
-                    : changed.Nodes.Nodes == NodeSet.Of(_self) ? changed.Nodes.Nodes
-                    : null;
-                var formed = vote?.Begin(changed.Nodes, voters, _forgotten.State, effects, guarding ?? NodeSet.Empty);
+                var guardedNodes = GetGuardedNodes(changed.Nodes);
+                var formed = vote?.Begin(changed.Nodes, voters, _forgotten.State, effects, guardedNodes);
                 OnFormed(changed.Group, formed, effects);
                 break;
         }
+    }
+
+    /// <summary>
+    /// Returns the nodes among which a first primary is guarded against lost disks; empty if the guards do not apply.
+    /// </summary>
+    private NodeSet GetGuardedNodes(GroupNodes groupNodes)
+    {
+        // All nodes must number primaries alike, and the last changes of a view arrive after the next one is installed.
+        // So the view of the change decides, and not the current one.
+        if (groupNodes.View >= _guardedSince?.Packed) return _view?.Nodes ?? NodeSet.Empty;
+
+        // A node that is alone need not agree with others on a protocol level, and with an empty disk it knows none.
+        var isAlone = groupNodes.Nodes == NodeSet.Of(_self);
+        return isAlone ? groupNodes.Nodes : NodeSet.Empty;
     }
 
     private IEnumerable<string> NamesFor(NodeId node, GroupNamesWanted wanted) => _votes
@@ -270,6 +279,10 @@ public sealed class GroupQuorum : IComponent
 
     private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;
 
+    /// <summary>
+    /// Records whether a group has quorum by its own rule, combines that with the cluster's quorum if the group needs
+    /// it, and announces a changed result.
+    /// </summary>
     private void Decide(string group, bool isOwn, Effects effects)
     {
         Invariant.That(_groups.ContainsKey(group), _groups.Count, group);

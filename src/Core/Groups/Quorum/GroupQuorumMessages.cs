@@ -3,7 +3,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>A node reports to the others what it knows about the primaries of a group.</summary>
+/// <summary>
+/// Round one of dynamic voting (<see cref="GroupVote"/>): a node reports what it knows about the primaries of a group.
+/// </summary>
+/// <param name="Nodes">The change of the group's nodes that started this vote, and so identifies it.</param>
 /// <param name="Last">The last primary that the sender knows to have been formed.</param>
 /// <param name="Tried">The later attempts, which may or may not have formed a primary.</param>
 /// <param name="Disks">See <see cref="PrimaryRecord.Disks"/>.</param>
@@ -36,7 +39,7 @@ public sealed partial record PrimaryKnown(
         && Tried.All(each => each is { Number: > 0, IsPlausible: true });
 }
 
-/// <summary>Reports that the sender has persisted its attempt to form a primary.</summary>
+/// <summary>Round two of dynamic voting: reports that the sender has persisted its attempt to form a primary.</summary>
 [Wire(19, 1), Since(2)]
 public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group, GroupNodes Nodes) : Message
 {
@@ -55,9 +58,15 @@ public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string 
     internal override bool IsPlausible => Primary is { Number: > 0, IsPlausible: true };
 }
 
-/// <summary>What a node knows of the primaries of a group.</summary>
+/// <summary>The persisted state of a node's dynamic voting for one group.</summary>
 /// <param name="Number">The key of the record, unique among the groups of this node.</param>
-/// <param name="Disks">By node index: its oldest disk in the attempts. Zeros at the end are left out.</param>
+/// <param name="Last">
+/// The last primary known to have been formed. Before the first one, its number is zero and its nodes are the voters.
+/// </param>
+/// <param name="Tried">The later attempts, which may or may not have formed a primary.</param>
+/// <param name="Disks">
+/// By node index: the node's oldest disk number among those attempts. Zeros at the end are left out.
+/// </param>
 /// <param name="IsForgotten">The group is older than the disk of this node, or than its list of nodes.</param>
 [Wire(19, 32), Since(2)]
 public sealed partial record PrimaryRecord(
@@ -71,15 +80,17 @@ public sealed partial record PrimaryRecord(
     public override ulong Key => Number;
 }
 
-/// <summary>Asks for the groups that may have had a primary of which the sender does not know.</summary>
-/// <param name="After">Only those whose names come after that one.</param>
+/// <summary>Requests the names of the groups that may have had a primary of which the sender does not know.</summary>
+/// <param name="After">The last name of the previous page; empty for the first page.</param>
 [Wire(19, 2), Since(2)]
 public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxText)] string After) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
+/// <summary>
+/// The answer to <see cref="GroupNamesWanted"/>: a sorted page of group names. A full page may be followed by more.
+/// </summary>
 [Wire(19, 3), Since(2)]
 public sealed partial record GroupNamesTold(
     [Max(GroupNamesTold.MaxNames, GroupName.MaxText)] IReadOnlyList<string> Names, ViewId View) : Message

@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 /// reports it (<c>PrimaryTried</c>). The primary is formed when all have done so. An interrupted attempt therefore
 /// counts as formed until it is known that it was not.
 /// </summary>
+/// <param name="known">The last primary and the unresolved attempts that this node knows.</param>
 /// <param name="doubted">See <see cref="PrimaryKnown.Doubted"/>.</param>
 internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted = 0)
 {
@@ -47,6 +48,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         _now = now;
         _attempt = null;
         _guarding = guarding;
+
+        // Before the first primary, the voters stand in for the previous one, with the number zero.
         if (known.Last.Number == 0 && !voters.IsEmpty)
             known = known with { Last = new GroupPrimary(Number: 0, voters) };
         Send(forgetting, effects);
@@ -118,7 +121,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// Whether a primary may have been formed, or may still be formed with that node in an earlier view.
     /// </summary>
     public bool MayConcern(NodeId node, ulong view) =>
-        known.Last.Number > 0 || known.Tried.Count > 0 || _now.View < view && _now.Nodes.Contains(node);
+        known.Last.Number > 0 || known.Tried.Count > 0 || (_now.View < view && _now.Nodes.Contains(node));
 
     /// <summary>Records that another node knows the group from before this node's disk or list of nodes.</summary>
     public void MarkForgotten(Effects effects)
@@ -128,6 +131,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         effects.Write(known);
     }
 
+    /// <summary>Handles a node's report in round one.</summary>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Receive(NodeId from, PrimaryKnown report, Effects effects)
     {
@@ -138,6 +142,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         return Advance(effects);
     }
 
+    /// <summary>Handles a node's confirmation in round two that it has persisted the attempt.</summary>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Receive(NodeId from, PrimaryTried tried, Effects effects)
     {
@@ -148,6 +153,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         return Advance(effects);
     }
 
+    /// <summary>Makes an attempt if possible, and returns the primary once all nodes have confirmed it.</summary>
     private GroupPrimary? Advance(Effects effects)
     {
         if (_attempt is null && _now.Nodes.Contains(self)) Try(effects);
@@ -177,15 +183,21 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         var reports = new List<PrimaryKnown>();
         var nodes = _now.Nodes;
         foreach (var node in nodes)
-            if (_known.TryGetValue(node, out var each) && each.Nodes == _now) reports.Add(each);
-            else return;
+        {
+            if (!_known.TryGetValue(node, out var nodeReport) || nodeReport.Nodes != _now) return;
+            reports.Add(nodeReport);
+        }
+
+        // A node may not know that it has lost a disk, but the attempts that the others remember show it.
         for (var i = 0; i < reports.Count; i++)
             if (AttemptDisks.IsReplaced(reports[i], reports))
                 reports[i] = reports[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
+
         var own = reports.Single(each => each.From == self);
         // Nodes that could not refute the attempt persist it first. Otherwise it could stay unresolved forever without
         // them.
         if (WouldKnow(own) && reports.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
+
         Invariant.That(reports.Count == nodes.Count, reports.Count, nodes.Count);
         var last = reports.Select(each => each.Last).MaxBy(primary => primary.Number);
         // The reports include this node's own.
@@ -200,6 +212,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         var lasts = reports.Select(each => each.Last).Where(primary => primary.Number == last.Number).Distinct();
         if (!open.Concat(lasts).All(primary => primary.IsContinuedBy(Knowing(primary, reports)))) return;
         if (open.Length >= MaxTried) return;
+
+        // The new attempt gets a higher number than every earlier one, including those lost with a disk.
         var newest = reports.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
         if (last.Number == 0 && !_guarding.IsEmpty) newest = Math.Max(newest, reports.Max(ForgottenNumbers));
         _attempt = new GroupPrimary(newest + 1, nodes);
@@ -217,10 +231,15 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// Returns an upper bound on the numbers of primaries that only the node's earlier disks knew. It also applies to a
     /// node that can form the first primary alone, because no peer can tell that node that its disk is new.
     /// </summary>
-    private static ulong ForgottenNumbers(PrimaryKnown report) =>
-        report.Disk > 0 && (report.HadEmptyDisk || report.Last.IsContinuedBy(NodeSet.Of(report.From)))
-            ? (report.Disk * NodeSet.Capacity + report.From.Index) << NumberBits
-            : 0;
+    private static ulong ForgottenNumbers(PrimaryKnown report)
+    {
+        var mayHaveLostDisk =
+            report.Disk > 0 && (report.HadEmptyDisk || report.Last.IsContinuedBy(NodeSet.Of(report.From)));
+        if (!mayHaveLostDisk) return 0;
+
+        // From the high bits to the low: the disk number, the node index, and room to count primaries.
+        return (report.Disk * NodeSet.Capacity + report.From.Index) << NumberBits;
+    }
 
     /// <summary>
     /// Whether an attempt is known to have failed. That is so if one of its nodes has moved on without persisting it,

@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// This folder holds what barriers, voting groups and queues share inside the replicated state. <c>SessionProcedure</c>
-/// passes each call to the <c>Gathering</c> of its name, which has a <c>Session</c> for each client.
+/// passes each call to the instance of this class for its name, which has a <c>Session</c> for each client.
 /// </remarks>
 /// <typeparam name="THead">The state stored for the name as a whole.</typeparam>
 /// <typeparam name="TMember">The state stored for each client.</typeparam>
@@ -28,7 +28,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     /// <summary>The sessions, in the order in which they joined.</summary>
     protected List<Session<TMember>> Members { get; } = state.Below(StateTopic.PrefixOf(key)).Select(Read).ToList();
 
-    /// <summary>The text of the entry of the name. While it is not empty, the entry outlives the members.</summary>
+    /// <summary>
+    /// The text stored in the name's own entry. While it is not empty, that entry stays after the last member has left.
+    /// </summary>
     protected virtual string Value => "";
 
     /// <summary>Applies one call of a client, and stores the resulting state.</summary>
@@ -88,12 +90,13 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     {
     }
 
+    /// <summary>Handles the expiry of the member's timer.</summary>
     /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
     protected virtual void OnTimer(Session<TMember> member, bool areNodesOff)
     {
     }
 
-    /// <summary>Nodes that a member watches (<see cref="SessionWatch"/>) are not in the view.</summary>
+    /// <summary>Called when nodes that a member watches (<see cref="SessionWatch"/>) have left the view.</summary>
     protected virtual void OnNodesLost(NodeSet nodes)
     {
     }
@@ -129,10 +132,11 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected void Send(ProgramCall call, ClientAnswer answer, bool isLast = false) =>
         state.Notices.Add(new SessionAnswer(call, answer, isLast));
 
-    /// <summary>Ends the request that is being carried out.</summary>
+    /// <summary>Refuses the request that is being applied, which ends it.</summary>
     protected void Refuse(RefusalReason reason, string why) =>
         Send(state.Caller, new ProgramRefused(reason, why), isLast: true);
 
+    /// <summary>Replaces the member's timer, which the member's own node then runs.</summary>
     /// <param name="delay">Null stops the timer.</param>
     /// <param name="untilOff">If not empty, the timer ends early once all these nodes are known off.</param>
     protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
@@ -174,6 +178,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
                 member.IsOpen = false;
                 OnGone([member], call.Step == SessionStep.Die);
                 break;
+            // An expiry names the revision that set its timer, so the expiry of a replaced timer is ignored.
             case SessionStep.Overdue or SessionStep.NodesOff when member.Timer == call.About:
                 SetTimer(member, delay: null);
                 OnTimer(member, call.Step == SessionStep.NodesOff);
@@ -185,7 +190,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected void Save()
     {
         Settle();
-        // Nothing would ever remove closed members that are alone.
+        // The rules must remove closed members with the last open one, because no later command would.
         Invariant.That(Members.Count == 0 || Members.Exists(member => member.IsOpen));
         foreach (var member in Members)
         {

@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 [Wire]
 public sealed partial record SessionEntry(ProgramCall Call, ulong Timer, [Max(StateLimits.Data)] Payload Data);
 
-/// <summary>One client at a barrier or in a voting group, while a command is applied.</summary>
+/// <summary>One client of a barrier, voting group or queue, as held in memory while a command is applied.</summary>
 /// <param name="id">The revision at which the client joined.</param>
 internal sealed class Session<T>(ulong id, ProgramCall call, T data)
     where T : class
@@ -26,11 +26,13 @@ internal sealed class Session<T>(ulong id, ProgramCall call, T data)
     /// <summary>The revision that set the session's timer; zero if no timer runs.</summary>
     public ulong Timer { get; set; }
 
-    /// <summary>The values in the session's stored entry; the default if it has no entry.</summary>
+    /// <summary>
+    /// The values in the session's stored entry, to detect whether it must be written; the default if it has no entry.
+    /// </summary>
     public (T? Data, bool IsOpen, ulong Timer) Stored { get; set; }
 }
 
-/// <summary>The bounds of votes and barriers.</summary>
+/// <summary>The limits of barriers, voting groups and their sessions.</summary>
 public static class SessionLimits
 {
     /// <summary>The longest name of a barrier or voting group, in bytes.</summary>
@@ -42,7 +44,7 @@ public static class SessionLimits
     /// <summary>The most clients at one barrier, or in one voting group.</summary>
     public const int Programs = 256;
 
-    /// <summary>The most barriers and parties of a cluster together, and the most voting groups and voters.</summary>
+    /// <summary>The most entries of one kind in a cluster, such as all barriers together with their clients.</summary>
     public const int Entries = 4096;
 
     /// <summary>The longest timeout.</summary>

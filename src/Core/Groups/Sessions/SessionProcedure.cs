@@ -3,10 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A procedure of the replicated state that passes each session call to the <c>Gathering</c> of its name. The key of a
-/// name is the prefix followed by that name.
+/// A procedure of the replicated state that passes each session call to the <see cref="Gathering{THead, TMember}"/> of
+/// the named barrier, voting group or queue. The key of a name is the prefix followed by that name.
 /// </summary>
-/// <param name="load">Reads the <c>Gathering</c> with the given key from the state.</param>
+/// <param name="load">Reads the barrier, voting group or queue with the given key from the state.</param>
 /// <param name="accepts">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
     string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load, Func<SessionCall, bool> accepts)
@@ -53,10 +53,16 @@ internal sealed class SessionProcedure<THead, TMember>(
         return entryCount >= SessionLimits.Entries - reserve;
     }
 
-    private bool Accepts(SessionCall call) => (call.Step == SessionStep.Open) == (call.Session == 0) && call.Step switch
+    private bool Accepts(SessionCall call)
     {
-        SessionStep.Open or SessionStep.Act => accepts(call),
-        SessionStep.Overdue or SessionStep.NodesOff => call.About > 0,
-        _ => true,
-    };
+        // The call that opens a session is the only one without a session number.
+        if ((call.Step == SessionStep.Open) != (call.Session == 0)) return false;
+        return call.Step switch
+        {
+            SessionStep.Open or SessionStep.Act => accepts(call),
+            // The end of a timer must name the revision that set the timer.
+            SessionStep.Overdue or SessionStep.NodesOff => call.About > 0,
+            _ => true,
+        };
+    }
 }

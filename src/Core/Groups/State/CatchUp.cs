@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>This node's state includes everything that was committed before <c>View</c>.</summary>
+/// <summary>Announces that this node's state includes everything that was committed before <c>View</c>.</summary>
 /// <param name="HaveJoinersCaughtUp">
 /// Every member that has joined is current too, and what it wrote while it was away has been applied here.
 /// </param>
@@ -34,9 +34,10 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     private ulong[] _joinedIn = [];
     private StateCurrent? _reported;
 
-    /// <summary>The state has been current in some view of this incarnation.</summary>
+    /// <summary>Whether the state has been current in some view of this incarnation.</summary>
     public bool WasCurrent => _reported is not null;
 
+    /// <summary>Updates the set of joiners for the view whose quorum has been decided.</summary>
     public void OnQuorumDecided(QuorumDecided decided)
     {
         var view = decided.View;
@@ -100,7 +101,11 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     {
         // Born is the epoch in which the member joined.
         var isNewInView = member.Born == view.Id.Epoch;
+
+        // An older member is a joiner only if it lacked quorum together with this node.
         if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
+
+        // A peer that was in the previous quorate view with the same incarnation was never away.
         return member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation;
     }
 

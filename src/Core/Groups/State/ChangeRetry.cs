@@ -19,13 +19,13 @@ public sealed class ChangeRetry(SessionSequence? idle)
     public SessionSequence? Session { get; private set; } =
         idle is null ? null : idle with { Sequence = idle.Sequence + 1 };
 
-    /// <summary>The session, once it is free for another change.</summary>
+    /// <summary>The session, for reuse by the next change; null until this change has a definite result.</summary>
     public SessionSequence? Idle { get; private set; }
 
-    /// <summary>An attempt without a result may have taken effect, or may yet.</summary>
+    /// <summary>Whether an attempt without a result may have taken effect, or may yet.</summary>
     public bool IsInDoubt { get; private set; }
 
-    /// <summary>The result if the client stops now.</summary>
+    /// <summary>The result to report if the client's timeout expires now.</summary>
     public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
     /// <summary>
@@ -38,6 +38,7 @@ public sealed class ChangeRetry(SessionSequence? idle)
         if (opened.Revision is { } revision) Session = new SessionSequence(id, revision, Sequence: 1);
     }
 
+    /// <summary>Handles the outcome of one attempt, and decides whether to retry.</summary>
     /// <param name="answer">Null if the change was sent, and no answer came.</param>
     /// <returns>The result of the change; null if the client is to try again.</returns>
     public StateResult? OnAttempt(StateResult? answer)

@@ -15,7 +15,8 @@ public sealed record ComponentCommand(StateCommand Command, object? Purpose = nu
     public ViewId OnlyIn { get; init; }
 }
 
-/// <summary>What became of a <see cref="ComponentCommand"/>.</summary>
+/// <summary>The result of a <see cref="ComponentCommand"/>, raised once the command has been applied.</summary>
+/// <param name="Purpose">The object from the request, by which the component recognises the result.</param>
 /// <param name="Result">
 /// The outcome. It may be unknown if this node has installed another node's snapshot meanwhile (see
 /// <see cref="StateCommand.Once"/>).
@@ -34,7 +35,7 @@ public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = nul
     internal int Level { get; init; }
 }
 
-/// <summary>The commands of components of this node that have yet to be applied.</summary>
+/// <summary>Submits the commands of this node's components, and raises their results once they are applied.</summary>
 internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay requests)
 {
     // The requests, by the number that their command got when it was submitted.
@@ -48,7 +49,7 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
         _given.Add(number, asked);
     }
 
-    /// <summary>A command of this node has been applied.</summary>
+    /// <summary>Raises the result of an applied command of this node, if a component has asked for it.</summary>
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
         Invariant.That(!requests.IsUnderWay(number), number);

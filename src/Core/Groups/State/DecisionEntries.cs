@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>The entries that hold operator commands, as of the end of this node's log.</summary>
+/// <summary>Reports the entries that hold operator commands ("decisions"), as of the end of this node's log.</summary>
 /// <param name="Entries">All such entries, in the order of their keys.</param>
 /// <param name="WholeIn">
 /// The view named by the last <see cref="DecisionsWanted"/>, once this node's log has all entries that preceded that
@@ -53,6 +53,8 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
     {
         var entries = HasUpdates() ? Read() : _reported.Entries;
         _seen = log.Last;
+
+        // The log is complete once it has an entry of the view in which the report was requested.
         var wholeIn = view == _wantedIn && _seen.Term == view.Packed ? view : ViewId.None;
         var isAgreed = _newest <= machine.At.Position;
         var isSame = ReferenceEquals(entries, _reported.Entries) || entries.SequenceEqual(_reported.Entries);

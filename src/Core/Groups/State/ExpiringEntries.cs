@@ -21,6 +21,8 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
 
     // Orders the countdowns that are due at the same time.
     private long _order;
+
+    // The number of the last command that was submitted from here.
     private ulong _command;
 
     // When the timer fires; null if none is set.
@@ -33,6 +35,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
         if (!IsStale(due)) _wakesAt = null;
     }
 
+    /// <summary>Updates the countdowns of the entries that an applied command has changed or aged.</summary>
     public void OnApplied(StateCommand command, Instant now)
     {
         for (var i = 0; i < machine.Changes.Count; i++) Follow(machine.Changes[i].Key, machine.Changes[i].After, now);
@@ -93,6 +96,8 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     {
         if (_byKey.Remove(key, out var known)) _byTurn.Remove(known.Turn);
         if (entry is not { Data.Bytes.IsEmpty: false }) return;
+
+        // The data of an entry without an owner is its time to live. For other entries, the procedure decides.
         var owner = machine.OwnerOf(key);
         var timeLeft = owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.TimerOf(entry);
         if (timeLeft is not { } remaining) return;
@@ -108,6 +113,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
         _byTurn.Add(countdown.Turn, countdown);
     }
 
+    /// <summary>The countdown of one entry, as last changed at the given revision.</summary>
     /// <param name="Turn">When the entry is next due: for its removal, or for a record of its remaining time.</param>
     private sealed record Countdown(string Key, ulong Revision, Instant End, (long Due, long Order) Turn, bool IsTimer);
 }

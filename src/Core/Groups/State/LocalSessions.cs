@@ -18,6 +18,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 
     public int Count => _calls.Count;
 
+    /// <param name="isAvailable">False if this node has no quorum or is leaving, and so must refuse requests.</param>
     public void Handle(Event @event, bool isAvailable, Effects effects)
     {
         Invariant.That(@event is SessionRequest or SessionWithdrawal or SessionDue, @event.GetType());
@@ -26,7 +27,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (@event is SessionDue due) OnDue(due, effects);
     }
 
-    /// <summary>A client wants no more answers, or has ended.</summary>
+    /// <summary>Closes a session or cancels a request, because its client has cancelled it or has exited.</summary>
     public void End(CallEnded ended, int level, Effects effects)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
@@ -160,11 +161,8 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;
         var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
-        ProgramRefused? refusal =
-            request.Session is not null && !isKnown ? new(RefusalReason.Invalid, "no such call has joined")
-            : !isAvailable ? new(RefusalReason.TryAgain, "this node has no quorum")
-            : requests.Objection(command) is not null ? new(RefusalReason.TryAgain, "too many requests are under way")
-            : null;
+        var isSessionUnknown = request.Session is not null && !isKnown;
+        var refusal = FindRefusal(command, isSessionUnknown, isAvailable);
         if (refusal is not null)
         {
             effects.Answer(request.Call, refusal);
@@ -174,6 +172,15 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         var number = requests.Give(command, call: null, effects);
         Invariant.That(session is null || session.Number < number, session?.Number, number);
         _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number, request.CanUndo));
+    }
+
+    /// <summary>Returns the answer with which a request must be refused; null if it can be submitted.</summary>
+    private ProgramRefused? FindRefusal(StateCommand command, bool isSessionUnknown, bool isAvailable)
+    {
+        if (isSessionUnknown) return new ProgramRefused(RefusalReason.Invalid, "no such call has joined");
+        if (!isAvailable) return new ProgramRefused(RefusalReason.TryAgain, "this node has no quorum");
+        if (requests.Objection(command) is null) return null;
+        return new ProgramRefused(RefusalReason.TryAgain, "too many requests are under way");
     }
 
     /// <summary>

@@ -39,6 +39,7 @@ internal sealed class LocalState(ComponentContext node)
 
     public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
+    /// <summary>Handles the requests for local keys, and observes the events that the local state depends on.</summary>
     /// <returns>True if the event is fully handled, and needs no further processing.</returns>
     public bool TryHandle(Event @event, Effects effects)
     {
@@ -118,6 +119,8 @@ internal sealed class LocalState(ComponentContext node)
         Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
         var (head, chunks) = Machine.Snapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
+
+        // Merge the snapshot's chunks, so that the state fits one record.
         var whole = new StatePiece(
             [.. chunks.SelectMany(chunk => chunk.Entries)],
             [.. chunks.SelectMany(chunk => chunk.Results).TakeLast(MaxResults)],

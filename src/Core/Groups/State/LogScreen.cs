@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 internal sealed class LogScreen(
     NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
 {
-    /// <returns>False if the message is dropped.</returns>
+    /// <summary>Returns whether the message may be handled. Otherwise it is reported, and must be dropped.</summary>
     public bool Admits(NodeId from, Message message, Effects effects)
     {
         // A message of another view needs no check, because its handler ignores it.

@@ -86,6 +86,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _catchUp = new CatchUp(self, _log, _machine, _requests);
     }
 
+    /// <summary>Returns the definition of this component, with the given procedures installed.</summary>
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
     public static ComponentKind With(params StateProcedure[] procedures) => new("state", "replicated", Family: 10)
     {
@@ -355,6 +356,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             case HoldEntry hold:
                 _holds.Begin(hold, effects);
                 break;
+            // A read that allows stale data is answered at once, unless the client already knows a later revision.
             case ReadState read when !read.IsNewest && read.After <= _machine.At.Position:
                 _readers.Answer(read, effects);
                 break;
@@ -373,6 +375,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         }
     }
 
+    /// <summary>Submits a command, or refuses it if the cluster's protocol level is too low for it.</summary>
     private void Change(ProgramCommand command, Effects effects)
     {
         if (_level >= command.Level)
@@ -384,11 +387,14 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         if (command.Call is not { } call) return;
 
         // A node without quorum may not know the level of the cluster yet.
-        effects.Answer(call, _member.View is null
-            ? new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0))
-            : new ProgramRefused(
-                RefusalReason.Invalid,
-                $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
+        if (_member.View is null)
+        {
+            effects.Answer(call, new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0)));
+            return;
+        }
+
+        var reason = $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes";
+        effects.Answer(call, new ProgramRefused(RefusalReason.Invalid, reason));
     }
 
     /// <summary>
@@ -413,6 +419,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
         _identity.Keep(_machine.Cluster, effects);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
+
+        // Report lost nodes to the sessions only once an entry of the current view has been applied.
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
             _sessions.CheckForLost(current, effects);
 
@@ -439,6 +447,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         _log.Fold(new StateSnapshot(head with { Removals = removals }, chunks), effects);
     }
 
+    /// <summary>Applies one committed entry to the state machine, and lets every part react to the result.</summary>
     private void Apply(LogEntry entry, Effects effects)
     {
         // A faulty leader has accepted a request twice. The duplicate is committed, so every member applies it twice.

@@ -39,6 +39,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
 
     public int Count => _commands.Count + _reads.Count;
 
+    /// <summary>
+    /// Whether the commands that cannot be refused have piled up so far that clients must pause before they add more.
+    /// </summary>
     public bool IsCongested => _commands.Count > 4 * MaxCommands;
 
     /// <summary>Switches to a new leader, or to none, and sends the pending requests again.</summary>
@@ -209,6 +212,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         return number;
     }
 
+    /// <summary>Sends a queued command to the leader, if there is one.</summary>
     private void Give(ulong number, Command command, Effects effects)
     {
         if (Leader is not var (view, node, here)) return;
@@ -251,7 +255,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         public ulong Previous { get; set; }
     }
 
-    /// <summary>A client that waits until the state is new enough.</summary>
+    /// <summary>A client's read that waits until this node's state is new enough.</summary>
     private sealed class Reading(ReadState read)
     {
         public ReadState Read => read;

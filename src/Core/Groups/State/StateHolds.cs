@@ -42,6 +42,7 @@ internal sealed class StateHolds(
         }
     }
 
+    /// <summary>Submits a request to hold an entry. An exclusive one is deferred until this node has a lease.</summary>
     public void Begin(HoldEntry hold, Effects effects)
     {
         var command = StateCommand.Of(
@@ -150,8 +151,10 @@ internal sealed class StateHolds(
         {
             // The incarnation is zero if the node is not in the view.
             var incarnation = view.IncarnationOf(node);
-            var over =
-                new StateAction(StateActionKind.NodeOver, Node: node, Life: incarnation > 0 ? incarnation - 1 : newest);
+
+            // The action covers the earlier incarnations of a node in the view, and all incarnations of an absent one.
+            var lastEndedIncarnation = incarnation > 0 ? incarnation - 1 : newest;
+            var over = new StateAction(StateActionKind.NodeOver, Node: node, Life: lastEndedIncarnation);
             var hasRestarted = incarnation > oldest;
             if (hasRestarted || (tenure.Fenced.Contains(node) && tenure.IsOverFor(node)))
             {
@@ -214,6 +217,7 @@ internal sealed class StateHolds(
             return;
         }
 
+        // Holding a place in a semaphore's queue is not enough: the client waits until that place has a permit.
         if (entry is not null && hold is { Request.Permits: { } limit, Reported: not HoldState.Held })
             isWaiting |= !HoldPermit.Admits(QueueOf(hold.Key), entry.Created, limit);
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
@@ -232,6 +236,7 @@ internal sealed class StateHolds(
         requests.Give(StateCommand.Of(release), call: null, effects);
     }
 
+    /// <summary>Forgets a hold, and sends its client the final answer with the given reason.</summary>
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
         // Otherwise the pending command could acquire the entry with no client behind it.
@@ -241,6 +246,7 @@ internal sealed class StateHolds(
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, Token: 0, outcome));
     }
 
+    /// <summary>A local client's request that holds an entry or waits for it.</summary>
     /// <param name="Reported">The state last reported to the client; null while its command is pending.</param>
     private sealed record Hold(HoldEntry Request, HoldState? Reported)
     {

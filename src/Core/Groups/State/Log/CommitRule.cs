@@ -28,7 +28,7 @@ internal sealed class CommitRule(Authority authority)
         return authority.IsMajority(holders) || (CommitsAlone && holders == view.Nodes && authority.IsHeld);
     }
 
-    /// <summary>Whether one of these members has everything that was committed in earlier views.</summary>
+    /// <summary>Whether one of the members that have reported has everything committed in earlier views.</summary>
     /// <param name="behind">
     /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported,
     /// because no other log exists then.

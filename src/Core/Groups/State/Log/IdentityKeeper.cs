@@ -40,6 +40,7 @@ internal sealed class IdentityKeeper
         return new ClusterIdentity(id, date, isNewCluster, view.Id.Epoch);
     }
 
+    /// <summary>Persists and announces the committed identity, if there is one and it is new to this node.</summary>
     public void Keep(ClusterIdentity? committed, Effects effects)
     {
         if (committed is null || committed.Id == Cluster?.Id) return;

@@ -98,7 +98,7 @@ internal sealed class LogLeader
 
     private ulong LastIndex => _log.Last.Position;
 
-    /// <summary>Whether the last entry of the log is a client's change.</summary>
+    /// <summary>Whether sends are batched, which is so while the last entry of the log is a client's change.</summary>
     private bool IsBatching => LastIndex > _log.Oldest && _log[LastIndex].Command.Session is not null;
 
     /// <summary>Handles a member's report of how far its log goes, and starts replicating to it.</summary>
@@ -106,6 +106,8 @@ internal sealed class LogLeader
     {
         Invariant.That(report.Applied.Position <= report.Last.Position, report.Applied.Position, report.Last.Position);
         Invariant.That(report.View == _view.Id && from != _self, report.View, _view.Id, from, _self);
+
+        // If the member's log ends in an entry that this log lacks, fall back to the point that the member has applied.
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
         // A committed entry is in the log or snapshot of every leader, unless a majority of the disks was lost.
         var isKnown = common.Position >= _log.Oldest;
@@ -140,7 +142,7 @@ internal sealed class LogLeader
         Append(caller, command, effects);
     }
 
-    /// <summary>Adds a command of the leader's own.</summary>
+    /// <summary>Appends a command that the leader itself has created.</summary>
     public void Propose(StateCommand command, Effects effects)
     {
         Invariant.That(IsOpen, _view.Id);
@@ -207,7 +209,7 @@ internal sealed class LogLeader
         Invariant.That(CommitIndex <= LastIndex, CommitIndex, LastIndex);
     }
 
-    /// <summary>A member asks for a piece of the snapshot, which may have been replaced by a newer one.</summary>
+    /// <summary>Sends the requested chunk of the snapshot, or offers the newer snapshot that has replaced it.</summary>
     public void OnChunkWanted(NodeId from, PieceWanted wanted, Effects effects)
     {
         Invariant.That(from != _self && wanted.View == _view.Id, from, _self, wanted.View, _view.Id);
@@ -313,10 +315,12 @@ internal sealed class LogLeader
         }
 
         Invariant.That(follower.NextIndex <= LastIndex + 1, follower.NextIndex, LastIndex);
-        // A member that only lags gets entries, because after a snapshot its clients would not know what they have
-        // missed.
+
+        // A member that only lags gets entries for as long as they are cached, because after a snapshot its clients
+        // would not know what they have missed.
         var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.MatchIndex > 0;
-        if (follower.NextIndex <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
+        var snapshotThreshold = hasStayed ? _log.Oldest : _log.Snapshot.At.Position;
+        if (follower.NextIndex <= snapshotThreshold)
         {
             follower.IsInFlight = true;
             follower.SentCommit = 0;
@@ -376,6 +380,6 @@ internal sealed class LogLeader
         effects.Send(node, new EntriesGiven(_view.Id, previous, entries, CommitIndex, _round));
     }
 
-    /// <summary>A client on a node waits for the newest state.</summary>
+    /// <summary>A node's request for the read index, which waits until a quorum has confirmed its round.</summary>
     private readonly record struct ReadIndexRequest(NodeId From, ulong Number, ulong Round);
 }

@@ -216,6 +216,7 @@ internal sealed class LogMember(
         if (due.View == View?.Id && Leader is null) Report(due.Attempt, effects);
     }
 
+    /// <summary>Handles a member's log report, which the coordinator needs first and the leader afterwards.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
     {
         if (report.View != View?.Id) return;
@@ -239,6 +240,7 @@ internal sealed class LogMember(
         Follow(View, led.Leader, effects);
     }
 
+    /// <summary>Appends a batch from the leader and acknowledges it, like Raft's handler of AppendEntries.</summary>
     public void OnEntriesGiven(NodeId from, EntriesGiven given, Effects effects)
     {
         if (given.View != View?.Id) return;
@@ -254,6 +256,8 @@ internal sealed class LogMember(
         var last = previous.Position + (ulong)entries.Count;
         _commitIndex = Math.Max(_commitIndex, Math.Min(given.Agreed, last));
         Invariant.That(_commitIndex <= log.Last.Position, _commitIndex, log.Last.Position);
+
+        // A log with an entry of this view has everything that was committed in earlier views.
         if (log.Last.Term == View.Id.Packed)
         {
             if (_backlogEnd is null || machine.At.Term != View.Id.Packed) _backlogEnd = given.Agreed;
@@ -308,6 +312,7 @@ internal sealed class LogMember(
         return isNew;
     }
 
+    /// <summary>Reports the end of this node's log to the coordinator, and schedules a repeat with backoff.</summary>
     private void Report(int attempt, Effects effects)
     {
         Invariant.That(View is not null && Leader is null, View, Leader);
@@ -318,7 +323,7 @@ internal sealed class LogMember(
             return;
         }
 
-        // The coordinator may not be in this view yet.
+        // Repeat the report, because the coordinator may not be in this view yet.
         effects.Send(View.Coordinator, report);
         effects.After(
             configuration.Timing.Heartbeat * (1 << attempt),
@@ -348,15 +353,20 @@ internal sealed class LogMember(
 
         // If the leader's log reaches the term in which a member lost its disk, that member is an ordinary lagging
         // follower.
-        foreach (var node in _rule.CommitsAlone ? NodeSet.Empty : behind)
-            if (_reports[node.Index] is { ForgotBefore: > 0 and var term } && term <= _reports[leader.Index]?.Last.Term)
-                behind -= node;
+        var behindCandidates = _rule.CommitsAlone ? NodeSet.Empty : behind;
+        foreach (var node in behindCandidates)
+        {
+            if (_reports[node.Index] is not { ForgotBefore: > 0 and var diskLossTerm }) continue;
+            if (diskLossTerm <= _reports[leader.Index]?.Last.Term) behind -= node;
+        }
+
         if (!_rule.IsReadQuorum(asked, behind, view)) return;
         // If this node leads, the members learn that from the entries that it sends.
         if (leader != self) effects.Send(asked - self, new LogLed(view.Id, leader));
         Follow(view, leader, effects);
     }
 
+    /// <summary>Records the named leader. This node then reports its log to that member, or starts to lead.</summary>
     private void Follow(View view, NodeId leader, Effects effects)
     {
         Invariant.That(Leading is null && view.Contains(leader), view, leader, Leader);
@@ -409,6 +419,7 @@ internal sealed class LogMember(
         effects.Raise(new LogCaughtUp(view.Id));
     }
 
+    /// <summary>Whether catching up in this view must be announced to other components as <c>LogCaughtUp</c>.</summary>
     private bool MustReportCatchUp(View view)
     {
         if (!view.Required.IsEmpty || view.Electorates is not null) return true;

@@ -21,7 +21,7 @@ public sealed partial record LogReport(
     internal override bool IsPlausible => Applied.Position <= Last.Position && Last.Position < LogPoint.Limit;
 }
 
-/// <summary>The coordinator of the view has named the member that leads the log.</summary>
+/// <summary>Sent by the coordinator of the view to name the member that leads the log.</summary>
 [Wire(10, 1), Since(2)]
 public sealed partial record LogLed(ViewId View, NodeId Leader) : Message
 {
@@ -77,6 +77,7 @@ public sealed partial record EntriesGiven(
 }
 
 /// <summary>Acknowledges that a member has persisted all entries up to a position.</summary>
+/// <param name="Round">Echoes <see cref="EntriesGiven.Round"/>; zero when a snapshot is acknowledged.</param>
 [Wire(10, 3), Since(2)]
 public sealed partial record EntriesKept(ViewId View, ulong Position, ulong Round) : Message
 {
@@ -107,7 +108,7 @@ public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : M
         && Head.At.Term <= View.Packed && Head.Bytes <= int.MaxValue / 2 && Head.Callers.All(each => each.Life > 0);
 }
 
-/// <summary>A member asks for the next piece of a snapshot.</summary>
+/// <summary>A follower's request for the next chunk (piece) of the snapshot taken at the given point.</summary>
 [Wire(10, 5), Since(2)]
 public sealed partial record PieceWanted(
     ViewId View, LogPoint At, [Max(SnapshotHead.MaxPieces)] int Index) : Message
@@ -115,7 +116,7 @@ public sealed partial record PieceWanted(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>One piece of a snapshot on its way to a member.</summary>
+/// <summary>The leader's answer to <see cref="PieceWanted"/>, which carries one chunk of the snapshot.</summary>
 [Wire(10, 6), Since(2)]
 public sealed partial record PieceGiven(
     ViewId View, LogPoint At, [Max(SnapshotHead.MaxPieces)] int Index, StatePiece Piece) : Message
@@ -124,7 +125,7 @@ public sealed partial record PieceGiven(
 }
 
 /// <summary>Forwards a client's command to the leader.</summary>
-/// <param name="Number">See <see cref="ProgramCall"/>.</param>
+/// <param name="Number">The sender's number for the request; see <see cref="ProgramCall"/>.</param>
 /// <param name="Previous">
 /// The number of the preceding command, which the leader must have accepted first; zero for the first command.
 /// </param>

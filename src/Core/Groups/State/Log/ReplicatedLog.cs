@@ -93,7 +93,9 @@ internal sealed class ReplicatedLog
         }
     }
 
-    /// <summary>Whether this log has an entry at that point, and so the same entries before it.</summary>
+    /// <summary>
+    /// Whether this log has an entry at that point. If so, it matches the log that the point came from up to there.
+    /// </summary>
     public bool Contains(LogPoint point) => point.Position >= Snapshot.At.Position && point.Position <= Last.Position
         && PointAt(point.Position) == point;
 

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>One entry of the log. It is durable before this node counts as one that has it.</summary>
+/// <summary>One persisted log entry. This node counts towards the entry's commit only once it is durable.</summary>
 [Wire(10, 32), Since(2)]
 public sealed partial record LogRecord(LogEntry Entry) : Record
 {
@@ -46,9 +46,9 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 public sealed partial record BehindRecord(bool IsBehind, [Since(FeatureLevel.ForgottenTerms)] ulong ForgotBefore = 0)
     : Record;
 
-/// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>
+/// <summary>The persisted node-local entries (<see cref="LocalState"/>), and the results of the last changes.</summary>
 [Wire(10, 36), Since(2)]
 public sealed partial record LocalRecord(SnapshotHead Head, StatePiece Piece) : Record;
 
-/// <summary>Whether this node knows that it may lack committed changes; see <see cref="BehindRecord"/>.</summary>
+/// <summary>Announces whether this node may lack committed changes; see <see cref="BehindRecord"/>.</summary>
 internal sealed record StateBehind(bool IsBehind) : Event;

@@ -15,8 +15,8 @@ internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string
     public string LineAt(ulong revision) => string.Create(CultureInfo.InvariantCulture, $"revision={revision} {Line}");
 }
 
-/// <summary>What one command of a client has changed. It becomes a text only when someone reads it.</summary>
-/// <param name="Number">Its number among the events of the audit topic.</param>
+/// <summary>Records what one command of a client has changed. It is formatted only when someone reads it.</summary>
+/// <param name="Number">The record's number among the events of the audit topic.</param>
 /// <param name="IsAdministrative">The command has changed a key of the cluster.</param>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal sealed partial record AuditRecord(
@@ -47,7 +47,7 @@ internal sealed partial record AuditRecord(
     }
 }
 
-/// <summary>Some of the audit records in a snapshot, in the order of their numbers.</summary>
+/// <summary>One chunk of the audit records in a snapshot, in the order of their numbers.</summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records)
 {
@@ -127,7 +127,8 @@ internal sealed class AuditTrail
 
     private sealed class Ring
     {
-        // Records before _first have been dropped. They are removed in bulk, because each removal shifts the others.
+        // The first part of the list holds dropped records. They are removed in bulk, because each removal shifts the
+        // others.
         private readonly List<AuditRecord> _records = [];
         private int _first;
 
@@ -157,6 +158,8 @@ internal sealed class AuditTrail
             var oldest = _records[_first];
             _first++;
             Bytes -= oldest.CountBytes();
+
+            // Compact the list only once the dropped records exceed a quarter of the live ones.
             if (_first <= Count / 4) return oldest;
             _records.RemoveRange(0, _first);
             _first = 0;

@@ -17,20 +17,20 @@ public sealed partial record ClientSessionOpened(ulong? Revision) : ClientAnswer
 
 /// <summary>
 /// Identifies a change in a client session, so that the change takes effect at most once however often it is sent. A
-/// session has one change under way at a time. A request has either this or a key <c>Once</c>.
+/// session has one change under way at a time. A request has either this or an idempotency key (<c>Once</c>).
 /// </summary>
 /// <param name="Id">A random number that the client has chosen for the session.</param>
-/// <param name="Opened">From <see cref="ClientSessionOpened"/>.</param>
+/// <param name="Opened">The revision at which the session was opened, from <see cref="ClientSessionOpened"/>.</param>
 /// <param name="Sequence">Grows with each change, and stays the same in a retry.</param>
 [Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionSequence([Fixed64] ulong Id, ulong Opened, ulong Sequence);
 
-/// <summary>The last change of a client session.</summary>
+/// <summary>The last change of a client session and its result, which a retry of that change receives.</summary>
 /// <param name="Revision">The position of that change in the log.</param>
 [Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionResult(SessionSequence Change, ulong Revision, StateResult Result);
 
-/// <summary>Some of the client sessions in a snapshot.</summary>
+/// <summary>One chunk of the client sessions in a snapshot.</summary>
 /// <param name="Horizon">The revision of the last change made by the most recently expired session.</param>
 [Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionPiece(

@@ -22,7 +22,7 @@ internal sealed class ClientSessions
 
     private readonly SortedDictionary<(ulong Opened, ulong Id), LinkedListNode<SessionResult>> _byId = [];
 
-    // Revisions only grow, so a change moves its session to the end, and rebalances no tree.
+    // The sessions, longest idle first. Revisions only grow, so a change just moves its session to the end.
     private readonly LinkedList<SessionResult> _byRevision = new();
     private ulong _horizon;
     private ulong _digest;
@@ -45,7 +45,10 @@ internal sealed class ClientSessions
         return areKept ? null : StateOutcome.Unavailable;
     }
 
-    /// <summary>The answer to a change that must not be applied; null if the change is new.</summary>
+    /// <summary>
+    /// Returns the answer to a change that must not be applied, because it is a retry or its session has expired; null
+    /// if the change is new.
+    /// </summary>
     /// <param name="revision">
     /// The current revision of the state. No session of this log was opened at a later one.
     /// </param>
@@ -53,6 +56,7 @@ internal sealed class ClientSessions
     {
         if (!_byId.TryGetValue(IdOf(change), out var known))
             return change.Opened < _horizon || change.Opened > revision ? Expired : null;
+
         var last = known.Value;
         if (change.Sequence > last.Change.Sequence) return null;
         return change.Sequence == last.Change.Sequence ? last.Result : Expired;

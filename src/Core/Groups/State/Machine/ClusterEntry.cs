@@ -43,6 +43,7 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
             : key.StartsWith(PostgreSql, StringComparison.Ordinal) && name is Archived or KeptFrom;
     }
 
+    /// <summary>Whether the key is that of an entry which stores an operator's command.</summary>
     internal static bool IsDecision(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);
 }
 

@@ -12,11 +12,14 @@ internal static class CommandJudge
     public static StateOutcome Judge(StateMachine machine, StateCommand command, StateEditor editor)
     {
         Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
+
+        // Each condition names the revision that last changed its key, or zero if the key must not exist.
         foreach (var (key, revision) in command.Conditions)
             if ((machine.Find(key)?.Changed ?? 0) != revision)
                 return StateOutcome.Conflict;
         if (command.QuorumOf != "" && machine.OwnerOf(command.QuorumOf)?.HasQuorum(editor, command.QuorumOf) != true)
             return StateOutcome.NoGroupQuorum;
+
         var added = 0;
         for (var i = 0; i < command.Actions.Count; i++)
         {
@@ -64,7 +67,7 @@ internal static class CommandJudge
                 IsExclusive: false,
                 Waiting: [],
                 action.Data);
-            changes.Add((known, action.Kind switch
+            var after = action.Kind switch
             {
                 StateActionKind.Set or StateActionKind.Renew => written,
                 StateActionKind.Add => written with { Value = StateValue.TextOf(StateValue.SumOf(known, action) ?? 0) },
@@ -73,7 +76,8 @@ internal static class CommandJudge
                 StateActionKind.Hold => known with { Waiting = [.. known.Waiting, new(Caller: default, action.Value)] },
                 StateActionKind.Remove when known is { Waiting.Count: 0 } => null,
                 _ => known,
-            }));
+            };
+            changes.Add((known, after));
         }
 
         return changes;

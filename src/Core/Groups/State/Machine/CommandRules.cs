@@ -36,15 +36,20 @@ internal static class CommandRules
         if (action.IsCall) return command.Actions.Count == 1 && owner?.Accepts(action) != false;
         // The command is checked once, before its first action, so no other action may change the key of a Hold or Add.
         if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsAlone(action.Key, command)) return false;
+
+        // The data of an action other than a call can only be a time to live.
         if (!action.Data.Bytes.IsEmpty && !action.Data.Holds<TimeLeft>(left => left.IsSound)) return false;
-        return owner is null && machine.Allows(action) && action.Type switch
-        {
-            StateType.Integer =>
-                long.TryParse(action.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _),
-            StateType.Bytes => action.Kind != StateActionKind.Add && Base64.IsValid(action.Value),
-            _ => action.Kind != StateActionKind.Add,
-        };
+        return owner is null && machine.Allows(action) && HasValidValue(action);
     }
+
+    /// <summary>Whether the action's text is a value of its type. Only an integer can be added.</summary>
+    private static bool HasValidValue(StateAction action) => action.Type switch
+    {
+        StateType.Integer =>
+            long.TryParse(action.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _),
+        StateType.Bytes => action.Kind != StateActionKind.Add && Base64.IsValid(action.Value),
+        _ => action.Kind != StateActionKind.Add,
+    };
 
     private static bool IsAlone(string key, StateCommand command) =>
         command.Actions.Count(each => each.Key == key) == 1;

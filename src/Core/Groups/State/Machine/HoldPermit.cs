@@ -29,6 +29,7 @@ internal sealed partial record HoldPermit(
     /// </summary>
     public string Key => $"{Prefix}{Semaphore}#" + Id.ToString("x16", CultureInfo.InvariantCulture);
 
+    /// <summary>Whether the request is valid: it names a semaphore, and its limit is in range.</summary>
     public bool IsSound => Semaphore != "" && Limit is > 0 and <= MaxLine;
 
     /// <summary>Whether the key is a place in the queue of the same semaphore as the given place.</summary>

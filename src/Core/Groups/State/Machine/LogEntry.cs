@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A place in the log, and the view whose leader put an entry there. Two logs that share a point are the same up to it.
+/// A position in the log, and the term (view) whose leader put an entry there. Two logs that contain the same point are
+/// identical up to it.
 /// </summary>
 /// <param name="Term">The view, as one number. Zero before the first entry.</param>
 /// <param name="Position">Counts the entries from one on.</param>

@@ -25,7 +25,7 @@ internal sealed class RemovalMarks
 
     private const int LongestPrefix = 48;
 
-    // In order, and none is a prefix of another.
+    // Sorted by prefix. No mark's prefix begins with that of another.
     private readonly List<RemovalMark> _marks = [];
 
     // Any key may have been removed up to this revision.

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A client opens a session with a procedure, or asks for something in its session.</summary>
+/// <summary>
+/// Raised by a component to open a client's session with a <see cref="StateProcedure"/>, such as that of barriers or
+/// queues, or to make a request in that session.
+/// </summary>
 /// <param name="Key">
 /// For a new session, the key of the barrier or group. Otherwise the prefix that the session's key must have.
 /// </param>
@@ -15,7 +18,7 @@ public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session,
     internal bool CanUndo { get; init; }
 }
 
-/// <summary>A client has not seen the answer to its last request that can be undone.</summary>
+/// <summary>Asks to undo a session's last undoable request, because the client never saw the answer.</summary>
 internal sealed record SessionUndo(ClientCall Call) : Event;
 
 /// <summary>A client withdraws a request of its session, but still waits for the final answer.</summary>
@@ -23,8 +26,11 @@ internal sealed record SessionUndo(ClientCall Call) : Event;
 public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 
 /// <summary>An event of a session, as recorded in the log.</summary>
-/// <param name="Session">The request that opened the session, among those of the caller's node.</param>
-/// <param name="About">The request that is cancelled, the revision that set the timer, or the lost nodes.</param>
+/// <param name="Session">The number of the command that opened the session; zero in that command itself.</param>
+/// <param name="About">
+/// Depends on the step: the number of the cancelled request, the revision that set the timer, or the bit set of the
+/// lost nodes.
+/// </param>
 [Wire]
 public sealed partial record SessionCall(
     SessionStep Step, ulong Session, ulong About = 0, [Max(StateLimits.Data)] Payload Data = default);
@@ -32,6 +38,7 @@ public sealed partial record SessionCall(
 /// <summary>The kinds of event in a session.</summary>
 public enum SessionStep
 {
+    /// <summary>The client opens the session.</summary>
     Open,
 
     /// <summary>The client makes a request in its open session.</summary>
@@ -64,15 +71,16 @@ public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] st
     internal override string Audited => $"refused: {Why}";
 }
 
+/// <summary>The reason why a client's request was refused, as reported in a <see cref="ProgramRefused"/>.</summary>
 public enum RefusalReason
 {
-    /// <summary>The request makes no sense.</summary>
+    /// <summary>The request is malformed, or breaks a rule.</summary>
     Invalid,
 
     /// <summary>Nothing was done. The node has no quorum, or too many requests under way.</summary>
     TryAgain,
 
-    /// <summary>The session is over. What its open requests have caused is not known.</summary>
+    /// <summary>The session is over, and it is unknown whether its open requests took effect.</summary>
     Lost,
 
     /// <summary>There is no room for another session.</summary>
@@ -81,7 +89,7 @@ public enum RefusalReason
     /// <summary>The barrier or voting group exists with other rules.</summary>
     OtherRules,
 
-    /// <summary>The party has entered already, or the group votes on another proposal.</summary>
+    /// <summary>The client has entered the barrier already, or the group is voting on another proposal.</summary>
     Busy,
 
     /// <summary>The vote is late, is a second one, or comes from a client that was not asked.</summary>

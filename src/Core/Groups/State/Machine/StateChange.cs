@@ -18,11 +18,11 @@ public enum StateChangeReason
     NodeOver,
 }
 
-/// <summary>One entry before and after a command.</summary>
+/// <summary>One entry before and after a command. Null means that the entry does not exist at that time.</summary>
 internal readonly record struct StateChange(
     string Key, StateEntry? Before, StateEntry? After, StateChangeReason Reason);
 
-/// <summary>A node whose clients hold something or wait for it.</summary>
+/// <summary>Summarizes the entries that one node's clients hold or wait for, to release them if it is lost.</summary>
 /// <param name="Oldest">The oldest incarnation of the node that holds or waits.</param>
 /// <param name="Newest">The newest such incarnation.</param>
 /// <param name="IsOnlyExclusive">

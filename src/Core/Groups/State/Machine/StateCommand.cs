@@ -29,7 +29,7 @@ public sealed partial record StateCommand(
 {
     public const int MaxOnce = 64;
 
-    /// <summary>Changes nothing.</summary>
+    /// <summary>The empty command, which takes a position in the log but changes nothing.</summary>
     public static StateCommand Nothing { get; } = new(Conditions: [], Actions: []);
 
     /// <summary>
@@ -37,6 +37,7 @@ public sealed partial record StateCommand(
     /// </summary>
     internal bool IsDecision => Actions.Count > 0 && ClusterEntry.IsDecision(Actions[0].Key);
 
+    /// <summary>Creates a command that has the given actions and no conditions.</summary>
     public static StateCommand Of(params StateAction[] actions) => new(Conditions: [], actions);
 
     /// <summary>Returns the approximate size of the command in a message, in bytes.</summary>
@@ -50,9 +51,9 @@ public sealed partial record StateCommand(
     }
 }
 
-/// <summary>The client that has asked for a change, as its node knows it.</summary>
-/// <param name="User">Its user and process, as the kernel names them.</param>
-/// <param name="At">When, in seconds since 1970 by the clock of the node.</param>
+/// <summary>Identifies the client that requested a change, for the audit trail.</summary>
+/// <param name="User">The client's user and process, as the kernel names them.</param>
+/// <param name="At">The time of the request, in seconds since 1970 by the clock of the client's node.</param>
 [Wire]
 public sealed partial record StateAuthor([Max(32)] string User, long At);
 
@@ -62,12 +63,12 @@ internal interface IAuthored
     ClientRequest SignedBy(StateAuthor author);
 }
 
-/// <summary>An entry must have been changed last by that revision.</summary>
-/// <param name="Revision">Zero: there must be no such entry.</param>
+/// <summary>A precondition of a command, which makes it a compare-and-swap.</summary>
+/// <param name="Revision">The revision that must have changed the entry last; zero if it must not exist.</param>
 [Wire]
 public readonly partial record struct StateCondition([Max(StateLimits.Key)] string Key, ulong Revision);
 
-/// <summary>What is done to one entry.</summary>
+/// <summary>The operation that a <see cref="StateAction"/> performs.</summary>
 public enum StateActionKind
 {
     /// <summary>Sets the value of the entry, creating it if needed.</summary>
@@ -141,7 +142,7 @@ public readonly partial record struct StateAction(
         StateLimits.Overhead + Encoding.UTF8.GetByteCount(Key) + Encoding.UTF8.GetByteCount(Value) + Data.Bytes.Length;
 }
 
-/// <summary>What became of a command.</summary>
+/// <summary>Whether a command was carried out, or the reason why it was not.</summary>
 public enum StateOutcome
 {
     Done,
@@ -152,10 +153,10 @@ public enum StateOutcome
     /// <summary>A client holds the entry.</summary>
     Held,
 
-    /// <summary>It would exceed what the state can hold.</summary>
+    /// <summary>The change would exceed a size limit of the state.</summary>
     Full,
 
-    /// <summary>The request makes no sense: an empty key, or more than a message holds.</summary>
+    /// <summary>The request is malformed. For example, a key is empty, or it does not fit in a message.</summary>
     Invalid,
 
     /// <summary>
@@ -166,7 +167,7 @@ public enum StateOutcome
     /// <summary>Nothing was done: this node has too many requests under way.</summary>
     Busy,
 
-    /// <summary>It may have been done, or may yet be.</summary>
+    /// <summary>The command may have been carried out, or may yet be.</summary>
     Unknown,
 
     /// <summary>Nothing was done: an entry to add to is no integer, or the sum needs more than 64 bits.</summary>

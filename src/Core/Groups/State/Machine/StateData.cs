@@ -5,17 +5,19 @@ namespace Ocf.Groups;
 /// <summary>Converts a procedure's records to and from the bytes that calls and entries carry.</summary>
 internal static class StateData
 {
+    /// <summary>Serializes a record.</summary>
     /// <param name="writer">A writer to reuse; null to create one.</param>
     public static Payload Pack<T>(this T part, WireWriter? writer = null)
         where T : IWirePart<T>
     {
-        // Most parts are a few numbers.
+        // Most records are a few numbers, so a small buffer is enough.
         writer ??= new WireWriter(capacity: 24);
         writer.Clear();
         part.Encode(writer);
         return new Payload(writer.Written.ToArray());
     }
 
+    /// <summary>Deserializes bytes that the cluster itself has written, or has already validated.</summary>
     public static T Unpack<T>(this Payload data)
         where T : IWirePart<T>
     {

@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What a <see cref="StateProcedure"/> can see and do while a command is applied.</summary>
+/// <summary>
+/// The interface through which a <see cref="StateProcedure"/> reads and changes the replicated state while a command is
+/// applied.
+/// </summary>
 internal sealed class StateEditor(StateMachine machine, ComponentContext context)
 {
     /// <summary>The request that is being carried out.</summary>

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The entries of the replicated state in the order of their keys, in pages. A sorted dictionary cannot find all keys
-/// with a prefix, and a single list would move most of a large state for each new key.
+/// Stores the entries of the replicated state in key order, as a list of sorted pages. A sorted dictionary cannot find
+/// all keys with a prefix, and a single list would move most of a large state for each new key.
 /// </summary>
 internal sealed class StateEntries
 {
@@ -85,7 +85,10 @@ internal sealed class StateEntries
         Count = 0;
     }
 
-    /// <summary>The page for a key, and its index there or the complement of the index where it belongs.</summary>
+    /// <summary>
+    /// Returns the page for a key and the key's index in it. If the key is absent, the index is the bitwise complement
+    /// of the insertion point.
+    /// </summary>
     private (int Page, int Index) PlaceOf(string key)
     {
         var (hintPage, hintIndex) = _found;

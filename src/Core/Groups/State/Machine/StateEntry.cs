@@ -14,7 +14,8 @@ namespace Ocf.Groups;
 /// </param>
 /// <param name="Waiting">The requests that wait to hold the entry, in order.</param>
 /// <param name="Data">
-/// What the <see cref="StateProcedure"/> that owns the entry keeps beside its text. Without an owner: its time to live.
+/// Binary data that the owning <see cref="StateProcedure"/> stores beside the text. For an entry without an owner, it
+/// is the time to live, if there is one.
 /// </param>
 [Wire]
 public sealed partial record StateEntry(
@@ -43,7 +44,7 @@ public sealed partial record StateEntry(
 [Wire]
 public readonly partial record struct StateWaiter(ProgramCall Caller, [Max(StateLimits.Value)] string Value);
 
-/// <summary>How much the replicated state holds. What exceeds a limit is refused, and changes nothing.</summary>
+/// <summary>The size limits of the replicated state. A change that exceeds one is refused as a whole.</summary>
 public static class StateLimits
 {
     /// <summary>The separator between a parent key and the keys below it.</summary>
@@ -55,7 +56,7 @@ public static class StateLimits
     /// <summary>The longest value, in bytes.</summary>
     public const int Value = 32 << 10;
 
-    /// <summary>The longest value that is <see cref="StateType.Bytes"/>.</summary>
+    /// <summary>The longest <see cref="StateType.Bytes"/> value, before it is encoded as base64.</summary>
     public const int Bytes = Value / 4 * 3;
 
     /// <summary>The key prefix of node-local entries, which are not replicated.</summary>
@@ -80,7 +81,7 @@ public static class StateLimits
     /// <summary>The largest size of one change, in bytes. A change must fit in a message.</summary>
     public const int Command = 40_000;
 
-    /// <summary>All entries together, in bytes, without those in the reserves of the cluster.</summary>
+    /// <summary>The most bytes that all entries may take together, not counting the reserves of the cluster.</summary>
     public const int Total = 16 << 20;
 
     /// <summary>The name under which the status gives the use of <see cref="Total"/>.</summary>
@@ -92,6 +93,6 @@ public static class StateLimits
     /// <summary>The most requests that wait for one entry.</summary>
     public const int Waiting = 500;
 
-    /// <summary>What numbers and framing of one part take at most, in bytes.</summary>
+    /// <summary>An upper bound on the bytes for the numbers and framing of one entry, action or condition.</summary>
     internal const int Overhead = 64;
 }

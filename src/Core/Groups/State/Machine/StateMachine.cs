@@ -121,7 +121,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The last request of a node that the state knows, or the default.</summary>
     public ProgramCall LastOf(NodeId node) => node.Index < _callers.Length ? _callers[node.Index] : default;
 
-    /// <summary>The nodes whose clients hold something or wait for it, by their numbers.</summary>
+    /// <summary>Returns a summary for each node whose clients hold or wait for an entry, in node order.</summary>
     public IEnumerable<StateHolder> Holders()
     {
         if (_held == 0) return [];
@@ -144,7 +144,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         }
     }
 
-    /// <summary>What became of a command that has been applied; unknown if its result is not kept.</summary>
+    /// <summary>Returns the result of an applied command. Its outcome is unknown if the result is not stored.</summary>
     public StateResult ResultOf(StateCommand command) =>
         Recall(command) is { Outcome: not StateOutcome.SessionExpired } known
             ? known
@@ -175,10 +175,15 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
+        {
             result = editor.Call(call, entry.Caller ?? default);
+        }
         else if (result.Outcome == StateOutcome.Done)
-            for (var i = 0; i < command.Actions.Count; i++)
-                CarryOut(command.Actions[i], entry.Caller ?? default);
+        {
+            for (var i = 0; i < command.Actions.Count; i++) CarryOut(command.Actions[i], entry.Caller ?? default);
+        }
+
+        // If the last action is an addition, the client gets the new value.
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
 
@@ -191,6 +196,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         return result;
     }
 
+    /// <summary>Copies the state into chunks: first the entries, then results, sessions and audit records.</summary>
     public StateSnapshot Snapshot()
     {
         var chunks = new List<StatePiece>();
@@ -208,7 +214,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         }
 
         if (entries.Count > 0) chunks.Add(new StatePiece([.. entries], Results: []));
-        foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
+        const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
+        foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));
         foreach (var sessions in _sessions.Snapshot()) chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
         foreach (var records in Trail.Snapshot())
@@ -272,7 +279,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     Holder: null,
                     IsExclusive: false,
                     Waiting: [],
-                    Level < FeatureLevel.TimesToLive ? default : action.Data, action.Type));
+                    Level < FeatureLevel.TimesToLive ? default : action.Data,
+                    action.Type));
                 break;
             case StateActionKind.Age:
                 if (known is { Data.Bytes.IsEmpty: false } && known.Changed == action.Number) Age(known, action.Data);
@@ -302,7 +310,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
-                Release(known, (caller with { Number = action.Number }).Equals, StateChangeReason.Released);
+                var releasedCall = caller with { Number = action.Number };
+                Release(known, releasedCall.Equals, StateChangeReason.Released);
                 break;
             default:
                 EndIncarnation(action);
@@ -320,6 +329,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         else Replace(entry with { Data = left });
     }
 
+    /// <summary>Applies <c>NodeLeft</c> or <c>NodeOver</c>, which end the holds of a node's clients.</summary>
     private void EndIncarnation(StateAction action)
     {
         var isOver = action.Kind == StateActionKind.NodeOver;
@@ -350,7 +360,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (isOver(holder)) PassOn(entry, reason);
     }
 
-    /// <summary>Removes an entry, or gives it to the request that waits for it.</summary>
+    /// <summary>Removes an entry or, if requests wait for it, makes the first of them its holder.</summary>
     public void PassOn(StateEntry entry, StateChangeReason reason)
     {
         // An outdated copy of the entry would corrupt the digest.
@@ -410,6 +420,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _callers[caller.Node.Index] = caller;
     }
 
+    /// <summary>Updates the count of held entries, the used space and the digest.</summary>
     /// <param name="sign">1 for an added entry, -1 for a removed one.</param>
     private void Account(StateEntry entry, int sign)
     {

@@ -38,7 +38,10 @@ public sealed partial record ChangeState(
     ClientRequest IAuthored.SignedBy(StateAuthor author) => this with { Author = author };
 }
 
-/// <summary>Gives an entry a text, bytes or an integer. Without any of them it removes the entry.</summary>
+/// <summary>
+/// One write of a <see cref="ChangeState"/>. It sets an entry to a text, bytes or an integer, or removes the entry if
+/// all three are null.
+/// </summary>
 /// <param name="IsAdded">The integer is added to that of the entry, or to zero if there is no entry.</param>
 [Wire]
 public readonly partial record struct StateWrite(
@@ -48,7 +51,7 @@ public readonly partial record struct StateWrite(
     long? Integer = null,
     bool IsAdded = false);
 
-/// <summary>What became of a <see cref="ChangeState"/>.</summary>
+/// <summary>The answer to a <see cref="ChangeState"/>.</summary>
 [Wire(10, 17), Since(2)]
 public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 {
@@ -86,7 +89,8 @@ public sealed partial record ReadState(
 /// <summary>The answer to a read or watch: entries of the state, or changes to them.</summary>
 /// <param name="Revision">The revision of the whole state, which grows with each change of any entry.</param>
 /// <param name="IsWhole">The answer replaces everything that the client knew before.</param>
-/// <param name="IsMore">More of the same revision follows.</param>
+/// <param name="IsMore">Another answer follows with more entries of the same revision.</param>
+/// <param name="Gone">The entries that have been removed.</param>
 [Wire(10, 19), Since(2)]
 public sealed partial record StateTold(
     ulong Revision,
@@ -97,9 +101,9 @@ public sealed partial record StateTold(
 
 /// <summary>One entry as clients see it.</summary>
 /// <param name="Value">A text, or the digits of an integer; empty for bytes.</param>
-/// <param name="Created">The revision that made it: the fencing token of the client that holds it.</param>
-/// <param name="Changed">The revision that changed it last, for the condition of a later change.</param>
-/// <param name="Node">The node whose client holds it; empty if none does.</param>
+/// <param name="Created">The revision that created the entry. For a held entry, it is the fencing token.</param>
+/// <param name="Changed">The revision that changed the entry last, for the condition of a later change.</param>
+/// <param name="Node">The node whose client holds the entry; empty if none does.</param>
 [Wire]
 public readonly partial record struct EntryTold(
     [Max(StateLimits.Key)] string Key,
@@ -116,12 +120,13 @@ public readonly partial record struct EntryTold(
 public readonly partial record struct EntryGone([Max(StateLimits.Key)] string Key, StateChangeReason Reason);
 
 /// <summary>
-/// A client holds an entry for as long as this request lasts. It ends with the client, with its node, or when the
-/// client wants no more answers.
+/// A client's request to hold an entry for as long as the request lasts. The request ends when the client exits or
+/// cancels it, or when its node is lost.
 /// </summary>
 /// <param name="IsExclusive">
-/// One client at a time holds the entry, and the others wait. If its node is lost, the next one gets it only when that
-/// node is known to be off. Otherwise nobody waits, and the entry goes as soon as its node has left the view.
+/// If true, one client at a time holds the entry and the others wait. If the holder's node is lost, the next client
+/// gets the entry only when that node is known to be off. If false, nobody waits, and the entry is removed as soon as
+/// the holder's node has left the view.
 /// </param>
 [Wire(10, 20), Since(2)]
 public sealed partial record HoldEntry(

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Room in the replicated state that only one kind of entry can take.</summary>
+/// <summary>Space in the replicated state that only one kind of entry may use.</summary>
 internal sealed record StateReserve(string Name, int Bytes);
 
 /// <summary>
@@ -47,6 +47,7 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
 
     public int LeftIn(StateReserve reserve) => Math.Max(0, reserve.Bytes - _used.GetValueOrDefault(reserve.Name));
 
+    /// <summary>Adds the size of an entry to the totals, or subtracts it.</summary>
     /// <param name="sign">1 for an added entry, -1 for a removed one.</param>
     public void Count(StateEntry entry, int sign)
     {
@@ -62,6 +63,8 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         var before = _used.GetValueOrDefault(reserve.Name);
         var after = before + sign * bytes;
         _used[reserve.Name] = after;
+
+        // Bytes beyond the size of the reserve count as shared.
         _reserved += Math.Min(after, reserve.Bytes) - Math.Min(before, reserve.Bytes);
         Invariant.That(after >= 0 && _reserved <= Bytes, after, _reserved, Bytes);
     }

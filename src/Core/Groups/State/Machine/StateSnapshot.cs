@@ -56,7 +56,9 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// <param name="Digest">See <see cref="StateMachine.Digest"/>.</param>
 /// <param name="Bytes">About how many bytes its pieces take.</param>
 /// <param name="Callers">By node: the last request of its newest incarnation that the state knows.</param>
-/// <param name="Removals">Where entries were removed, for watches. It is no part of the state or its digest.</param>
+/// <param name="Removals">
+/// The packed <see cref="RemovalMarks"/>, which watches need. They are not part of the state or its digest.
+/// </param>
 [Wire, ReleasedAt(3)]
 public sealed partial record SnapshotHead(
     LogPoint At,
@@ -70,7 +72,7 @@ public sealed partial record SnapshotHead(
     public const int MaxPieces = 8192;
 }
 
-/// <summary>Some of the state, in the order of the keys.</summary>
+/// <summary>One chunk of a snapshot, small enough for a message. Its entries are in the order of their keys.</summary>
 /// <param name="Audit">Records of the audit trail, in a form that only the cluster reads.</param>
 [Wire, ReleasedAt(2, 4)]
 public sealed partial record StatePiece(
@@ -85,6 +87,6 @@ public sealed partial record StatePiece(
     public const int MaxParts = 1024;
 }
 
-/// <summary>The result of a command that its client may repeat.</summary>
+/// <summary>The stored result of a command, with the idempotency key by which a retry is recognised.</summary>
 [Wire]
 public readonly partial record struct KeptResult([Max(StateCommand.MaxOnce)] string Once, StateResult Result);

@@ -12,9 +12,10 @@ public static class StateTopic
     /// <summary>The separator between the topic and the number. No topic may contain it.</summary>
     public const char Separator = '#';
 
-    /// <summary>What the keys of the events of a topic begin with.</summary>
+    /// <summary>Returns the common prefix of the keys of a topic's events.</summary>
     public static string PrefixOf(string topic) => topic + Separator;
 
+    /// <summary>Returns an event's key. The number is padded to twelve digits, so that keys sort by number.</summary>
     public static string KeyOf(string topic, ulong number) =>
         string.Create(CultureInfo.InvariantCulture, $"{topic}{Separator}{number:D12}");
 
@@ -31,7 +32,12 @@ public static class StateTopic
     /// </summary>
     internal static string Quote(string text, int most = StateLimits.Key)
     {
-        if (text.Length > most) text = text[..(char.IsLowSurrogate(text[most]) ? most - 1 : most)] + "...";
+        if (text.Length > most)
+        {
+            var end = char.IsLowSurrogate(text[most]) ? most - 1 : most;
+            text = text[..end] + "...";
+        }
+
         return $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
     }
 }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>How full the replicated state is, for <c>ocf status</c>.</summary>
+/// <summary>Reports how full the replicated state is, as values and a warning for <c>ocf status</c>.</summary>
 /// <param name="level">The protocol level in force.</param>
 internal readonly struct StateUsage(StateMachine machine, int level)
 {

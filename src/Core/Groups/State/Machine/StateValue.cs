@@ -51,8 +51,12 @@ internal static class StateValue
         return sum < long.MinValue || sum > long.MaxValue ? null : (long)sum;
     }
 
-    public static EntryTold ToClientEntry(StateEntry entry, string node) => new(
-        entry.Key, entry.Type == StateType.Bytes ? "" : entry.Value, entry.Created, entry.Changed, node, entry.Type,
-        entry.Type == StateType.Bytes ? new Payload(Convert.FromBase64String(entry.Value)) : default,
-        entry.Type == StateType.Integer ? IntegerOf(entry.Value) : 0);
+    public static EntryTold ToClientEntry(StateEntry entry, string node)
+    {
+        var isBytes = entry.Type == StateType.Bytes;
+        var text = isBytes ? "" : entry.Value;
+        var bytes = isBytes ? new Payload(Convert.FromBase64String(entry.Value)) : default;
+        var integer = entry.Type == StateType.Integer ? IntegerOf(entry.Value) : 0;
+        return new EntryTold(entry.Key, text, entry.Created, entry.Changed, node, entry.Type, bytes, integer);
+    }
 }

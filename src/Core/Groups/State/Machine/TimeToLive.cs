@@ -34,6 +34,7 @@ internal sealed partial record ChangeStateFor(
         }
     }
 
+    /// <summary>Converts the request to a command, in which each action that writes carries the time to live.</summary>
     public StateCommand ToCommand()
     {
         var plain = new ChangeState(Conditions, Writes, Once, Patience, Session) { Author = Author }.ToCommand();
@@ -55,12 +56,17 @@ internal sealed partial record TimeLeft(TimeSpan Time)
 {
     public static readonly TimeSpan Longest = TimeSpan.FromDays(365);
 
+    /// <summary>Whether the time is in the range that a valid request can produce.</summary>
     public bool IsSound => Time > TimeSpan.Zero && Time <= For(Longest).Time;
 
     /// <summary>
     /// Returns the time to live plus a margin for a fast clock: a sixteenth, capped at two seconds, but at least a
     /// thousandth.
     /// </summary>
-    public static TimeLeft For(TimeSpan timeToLive) => new(timeToLive + new TimeSpan(
-        Math.Max(timeToLive.Ticks / 1000, Math.Min(timeToLive.Ticks / 16, 2 * TimeSpan.TicksPerSecond))));
+    public static TimeLeft For(TimeSpan timeToLive)
+    {
+        var cappedMarginTicks = Math.Min(timeToLive.Ticks / 16, 2 * TimeSpan.TicksPerSecond);
+        var marginTicks = Math.Max(timeToLive.Ticks / 1000, cappedMarginTicks);
+        return new TimeLeft(timeToLive + new TimeSpan(marginTicks));
+    }
 }
