@@ -56,7 +56,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     private LockTerm? _term;
     private bool _isQuorate;
 
-    // The current view's protocol level has no lock manager.
+    // Whether the current view's protocol level is too low to support locks.
     private bool _isTooEarly;
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
@@ -124,7 +124,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     private int Waiting => _locks.All.Count(each => each.Pending is not null);
 
     /// <summary>
-    /// The nodes outside the view whose clients may have locks. A node that never was in a view has none.
+    /// The nodes outside the view whose clients may still hold locks, because their leases may not have ended. No lock
+    /// is granted while there is such a node. A node that never was in a view has no locks.
     /// </summary>
     private NodeSet Awaited
     {
@@ -183,7 +184,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 break;
             case ClientLeaseEnded or ClientLeaseRenewed or ClientLeaseWaived or NodesKnownOff:
             case PeerLeasesExpired:
-                // The tenure has handled these above.
+                // The lease tracker has handled these above.
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -191,6 +192,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         }
 
         if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
+
+        // This node opens as a master once it has every member's locks, and no other node can hold any.
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
         HandleOwnMessages(effects);
         _releases.Advance(effects);
@@ -259,9 +262,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _post.Clear();
         _releases.OnNewView(effects);
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
+
         // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without
         // it.
-        var legacy = _clients.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
+        var mustForgetValues = _clients.IsLeaving || !_tenure.IsValid;
+        var legacy = mustForgetValues ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
         _pendingRequests.Begin(view, now, effects);
@@ -280,8 +285,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     private void OnMessage(Instant now, NodeId from, LockMessage message, Effects effects)
     {
-        if (message.View.CompareTo(_term?.View.Id ?? ViewId.None) > 0 && !_early.Contains((from, message)))
-            _early.Add((from, message)); // Its sender has installed that view first.
+        // If the sender has installed a newer view before this node, keep the message until this node installs it too.
+        var isFromLaterView = message.View.CompareTo(_term?.View.Id ?? ViewId.None) > 0;
+        if (isFromLaterView && !_early.Contains((from, message))) _early.Add((from, message));
         if (_term is null || message.View != _term.View.Id) return;
         // A message after a gap in the sequence is dropped unchecked, because it may well be inconsistent.
         if (message is PostedMessage next && !_post.IsNext(from, next)) return;
@@ -335,7 +341,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     }
 
     /// <summary>
-    /// Checks each message of the current view before its handler runs, and reports the sender of a bad one.
+    /// Checks a message of the current view before its handler runs, and returns whether it may be handled. A message
+    /// that is wrong in itself is rejected. One that contradicts this node's state is only disputed, because a third
+    /// node may be the cause. Both report the sender.
     /// </summary>
     private bool Admits(NodeId from, LockMessage message, LockTerm term, Effects effects)
     {

@@ -5,16 +5,20 @@ using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
-/// <summary>Something that one node has seen happen (paper 4.6). Its kind says which fields are set.</summary>
-/// <param name="Node">The node that it is about; the observing node if it is about no other.</param>
+/// <summary>
+/// One event that a node has observed, such as a new view or a resource's new state (paper 4.6). Nodes record changes
+/// in memory and stream them to monitors. The <see cref="ChangeKind"/> says which fields are set.
+/// </summary>
+/// <param name="Node">The node that the change is about; the observing node if it is about no other.</param>
 /// <param name="Subject">The resource, network, zone, device, group, transaction or attribute.</param>
 /// <param name="State">The new state, in one lower-case word.</param>
-/// <param name="Text">One line for people, which is complete by itself.</param>
-/// <param name="At">In milliseconds since 1970, on the clock of the observing node.</param>
+/// <param name="Text">A self-contained, human-readable description in one line.</param>
+/// <param name="At">The time in milliseconds since 1970, on the clock of the observing node.</param>
 /// <param name="Incarnation">The incarnation of the observing node.</param>
 /// <param name="NodeSequence">Grows within the incarnation; zero for a change that a monitor has added.</param>
 /// <param name="View">The observing node's view after the change; zero without one.</param>
 /// <param name="NodeNumber">The number of <paramref name="Node"/>; absent if that node has been removed.</param>
+/// <param name="Count">A number whose meaning depends on the kind.</param>
 /// <param name="Value">For an attribute, its new value; absent if it was removed. The value may be secret.</param>
 [Wire, Since(3)]
 internal sealed partial record Change(
@@ -34,17 +38,20 @@ internal sealed partial record Change(
     FenceLine? Fencing = null,
     [Max(WireBounds.Text)] string? Value = null);
 
-/// <summary>The end of one action of a resource agent.</summary>
-/// <param name="Interval">Zero unless it is a recurring monitor.</param>
-/// <param name="ExitCode">Meaningful only if the agent has exited.</param>
-/// <param name="Duration">From the request to the result.</param>
+/// <summary>The result of one action of a resource agent.</summary>
+/// <param name="Interval">The interval of a recurring monitor; zero for any other action.</param>
+/// <param name="ExitCode">The agent's exit code, which is meaningful only if the agent has exited.</param>
+/// <param name="Duration">The time from the request to the result.</param>
 /// <param name="Reason">The agent's exit reason.</param>
 [Wire, Since(3)]
 internal sealed partial record OperationResult(
     AgentAction Action, TimeSpan Interval, AgentOutcome Outcome, int ExitCode, int ExpectedExitCode,
     TimeSpan Duration, [Max(WireBounds.Text)] string Reason);
 
-/// <summary>What a <see cref="Change"/> reports.</summary>
+/// <summary>
+/// What a <see cref="Change"/> reports. In the comments, a label such as "Count:" or "State:" gives the meaning of that
+/// field of the change. A monitor is the monitoring client that reads the changes, and adds some kinds itself.
+/// </summary>
 internal enum ChangeKind
 {
     /// <summary>Changes are missing here. Count: how many, or zero if that is unknown.</summary>

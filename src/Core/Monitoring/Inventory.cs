@@ -4,14 +4,17 @@ using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
-/// <summary>What monitoring needs of a node beyond its status (paper 4.6). Longer lists are cut.</summary>
+/// <summary>
+/// The facts about a node that monitors need in addition to its status (paper 4.6). A list that exceeds its limit is
+/// truncated.
+/// </summary>
 /// <param name="StartedAt">When this incarnation began, in milliseconds since 1970.</param>
 /// <param name="Views">The last views of this incarnation, oldest first.</param>
 /// <param name="Groups">Process groups, by name.</param>
 /// <param name="Lockspaces">The lockspaces that clients of this node use, by name.</param>
-/// <param name="InDoubt">Transactions of the whole cluster, oldest first.</param>
+/// <param name="InDoubt">The in-doubt transactions of the whole cluster, oldest first.</param>
 /// <param name="Events">For each kind of change that a node reports: how many there were in this incarnation.</param>
-/// <param name="Sync">How long this node has waited for its journal to become durable.</param>
+/// <param name="Sync">A histogram of how long this node has waited for its journal to become durable.</param>
 [Wire, Since(3)]
 internal sealed partial record Inventory(
     ulong Incarnation,
@@ -37,14 +40,14 @@ internal sealed partial record Inventory(
 }
 
 /// <summary>A view that the node has installed.</summary>
-/// <param name="At">In milliseconds since 1970.</param>
+/// <param name="At">When the view was installed, in milliseconds since 1970.</param>
 /// <param name="Members">Oldest first, so the first one coordinates; remote nodes come last.</param>
 [Wire, Since(3)]
 internal sealed partial record ViewSummary(
     ulong Id, long At, bool IsQuorate, [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Members);
 
 /// <summary>A process group.</summary>
-/// <param name="Size">The number of its members, also if their list is cut.</param>
+/// <param name="Size">The number of the group's members, even if the list of them is truncated.</param>
 /// <param name="IsQuorate">Absent unless the group has a quorum rule and a member on this node.</param>
 [Wire, Since(3)]
 internal sealed partial record GroupSummary(
@@ -52,21 +55,23 @@ internal sealed partial record GroupSummary(
     [Max(Inventory.MaxMembers)] IReadOnlyList<GroupMemberSummary> Members);
 
 /// <summary>A member of a process group.</summary>
-/// <param name="Number">Unique on its node.</param>
-/// <param name="ProcessId">Zero if unknown.</param>
+/// <param name="Number">Identifies the member within its node.</param>
+/// <param name="ProcessId">The id of the member's process; zero if it is unknown.</param>
 [Wire, Since(3)]
 internal sealed partial record GroupMemberSummary([Max(MemberTold.MaxName)] string Node, ulong Number, int ProcessId);
 
-/// <summary>What the clients of this node have in a lockspace.</summary>
-/// <param name="Name">Empty for the default lockspace.</param>
-/// <param name="Clients">How many have it open; zero for the default lockspace.</param>
-/// <param name="Waiting">Requests and conversions.</param>
+/// <summary>The counts of the locks that this node's clients have in one lockspace.</summary>
+/// <param name="Name">The lockspace's name; empty for the default lockspace.</param>
+/// <param name="Clients">How many clients have the lockspace open; zero for the default lockspace.</param>
+/// <param name="Waiting">How many new requests and conversions are waiting.</param>
 [Wire, Since(3)]
 internal sealed partial record LockspaceSummary(
     [Max(MemberTold.MaxName)] string Name, int Clients, int Granted, int Waiting);
 
 /// <summary>An in-doubt transaction, whose outcome a store still waits for.</summary>
-/// <param name="IsPrepared">It waits for a superior coordinator. Else it is committed, but not in all stores.</param>
+/// <param name="IsPrepared">
+/// True if the transaction waits for a superior coordinator. False if it is committed, but not yet in all stores.
+/// </param>
 /// <param name="AgeSeconds">The time since the transaction began; absent if its client gave no start time.</param>
 [Wire, Since(3)]
 internal sealed partial record TransactionSummary(
@@ -99,8 +104,8 @@ internal sealed partial record LatencySummary(
 internal sealed partial record LatencyBucket(TimeSpan UpTo, long Count);
 
 /// <summary>An action that a coordinator has ordered, and why.</summary>
-/// <param name="At">In milliseconds since 1970, exact to a second.</param>
-/// <param name="Action">As the agent is called, such as <c>start</c> or <c>migrate_to</c>.</param>
+/// <param name="At">When the action was ordered, in milliseconds since 1970, accurate to a second.</param>
+/// <param name="Action">The name of the agent's action, such as <c>start</c> or <c>migrate_to</c>.</param>
 [Wire, Since(3)]
 internal sealed partial record ActionSummary(
     long At, [Max(WireBounds.Id)] string Resource, [Max(WireBounds.Id)] string Action,

@@ -21,7 +21,7 @@ internal sealed partial record WatchChanges(ulong Incarnation, long After) : Cli
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
 }
 
-/// <summary>The next changes; none in a heartbeat.</summary>
+/// <summary>One answer to <see cref="WatchChanges"/>: the next changes, or none if it is only a heartbeat.</summary>
 /// <param name="PreviousIncarnation">Zero if the node has started on an empty store.</param>
 /// <param name="Missed">The number of changes before these that are no longer kept.</param>
 /// <param name="Last">
@@ -45,7 +45,10 @@ internal sealed partial record ChangeBatch(
 [Wire(44, 2), Since(3)]
 internal sealed partial record GetInventory([Since(5)] ActionsVersion? Known = null) : HostedRequest;
 
-/// <summary>Changes whenever the actions of an <see cref="InventoryPart"/> do.</summary>
+/// <summary>
+/// The version of a node's list of actions. It differs whenever the actions of an <see cref="InventoryPart"/> do, so a
+/// client can avoid fetching them again.
+/// </summary>
 [Wire, Since(5)]
 internal sealed partial record ActionsVersion(ulong Incarnation, long Changes);
 
@@ -66,7 +69,10 @@ internal sealed partial record InventoryPart(
     internal override bool IsObservation => true;
 }
 
-/// <summary>Which IP addresses does this node use for a node? Answered at once, by this node alone.</summary>
+/// <summary>
+/// Asks for the IP addresses that this node uses for the node with the given number. Answered at once, by this node
+/// alone.
+/// </summary>
 [Wire(44, 4), Since(FeatureLevel.Addresses)]
 internal sealed partial record GetAddresses([Max(NodeSet.Capacity - 1)] int Number) : HostedRequest
 {
@@ -74,7 +80,9 @@ internal sealed partial record GetAddresses([Max(NodeSet.Capacity - 1)] int Numb
 }
 
 /// <summary>The answer to a <see cref="GetAddresses"/>.</summary>
-/// <param name="Addresses">By network, up to the first in which the node's host name has not resolved.</param>
+/// <param name="Addresses">
+/// One address for each network, ending at the first network in which the node's host name has not resolved.
+/// </param>
 [Wire(44, 5), Since(FeatureLevel.Addresses)]
 internal sealed partial record AddressesTold(
     [Max(Configuration.ClusterConfiguration.MaxNetworks, 64)] IReadOnlyList<string> Addresses) : ClientAnswer
@@ -82,7 +90,7 @@ internal sealed partial record AddressesTold(
     internal override bool IsObservation => true;
 }
 
-/// <summary>From the host: there are changes that the watching clients have not been sent.</summary>
+/// <summary>Posted through the host when there are changes that the watching clients have not been sent.</summary>
 /// <remarks>
 /// This folder holds the data and the requests of monitoring. A monitor follows each <c>Change</c> with
 /// <c>WatchChanges</c>, and reads the <c>Inventory</c> with <c>GetInventory</c>. In the subfolders,

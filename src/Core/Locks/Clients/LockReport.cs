@@ -16,6 +16,10 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
     /// <summary>How many requests were refused in this incarnation to end a deadlock of transactions.</summary>
     public long Deadlocks { get; private set; }
 
+    /// <summary>Remembers a lock whose request is refused to end a deadlock. Only the last few are kept.</summary>
+    /// <param name="own">The lock whose pending request is refused.</param>
+    /// <param name="cycle">The names of the transactions that wait for each other.</param>
+    /// <param name="now">The time of the refusal.</param>
     public void AddVictim(OwnLock own, string cycle, Instant now)
     {
         Invariant.That(own.Pending is not null && _victims.Count <= MaxVictims);
@@ -24,6 +28,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         _victims.Enqueue((Describe(own, now) with { Cycle = cycle }, now));
     }
 
+    /// <summary>Returns one page of the locks or victims that match the request's filter.</summary>
     public IReadOnlyList<LockSeen> Select(LockListWanted wanted, Instant now)
     {
         Invariant.That(_victims.Count == Math.Min(Deadlocks, MaxVictims));
@@ -49,9 +54,16 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         return LockRange.Compete(filter.Range, own.Taken.Range);
     }
 
-    private LockSeen Describe(OwnLock own, Instant now) => new(
-        own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Pending?.Mode, own.Token,
-        own.Pending is { } request ? now - request.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
-        context.Configuration.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),
-        own.IsSpace || own.Terms.IsRestricted ? LockValue.None : own.Value, own.Taken.Range);
+    private LockSeen Describe(OwnLock own, Instant now)
+    {
+        var waitTime = own.Pending is { } request ? now - request.Since : TimeSpan.Zero;
+        var decidingNode = delegated.Contains(own.Key) ? self : own.Master ?? self;
+
+        // The list shows neither a lockspace's encoded rules nor the values in a restricted lockspace.
+        var visibleValue = own.IsSpace || own.Terms.IsRestricted ? LockValue.None : own.Value;
+        return new LockSeen(
+            own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Pending?.Mode, own.Token, waitTime,
+            own.Taken.Text, own.Taken.Owner, own.IsOrphan, context.Configuration.NameOf(decidingNode), visibleValue,
+            own.Taken.Range);
+    }
 }

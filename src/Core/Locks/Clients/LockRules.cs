@@ -41,6 +41,8 @@ internal static class LockRules
         if (flags.HasAny(DemoteOnDeadlock) && convert.Patience == TimeSpan.Zero)
             return "DemoteOnDeadlock is for a conversion that may wait";
         if (convert.Value is null && !flags.HasAny(InvalidateValue)) return FaultOf(flags);
+
+        // The conversion changes the lock's value.
         if (!held.IsWriting() || !isDown || own.Taken.Range is not null)
             return "only the sole writer of a whole name changes its value, and with a mode that is no stronger";
         return convert.Value?.Bytes.Length > own.Terms.ValueLength
@@ -48,6 +50,10 @@ internal static class LockRules
             : FaultOf(flags);
     }
 
+    /// <summary>
+    /// Validates a request to open a lockspace. <paramref name="terms"/> is null if the request has no rules, or if
+    /// they name an unknown node as a master.
+    /// </summary>
     public static string? FaultOf(OpenLockspace open, SpaceTerms? terms)
     {
         if (!LockKey.IsName(open.Name, LockLimits.Space))

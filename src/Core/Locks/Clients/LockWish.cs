@@ -22,7 +22,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     /// <summary>The request's sequence number within this incarnation of the node.</summary>
     public ulong Turn { get; set; }
 
-    /// <summary>The request that is to be answered; null if its client waits no more.</summary>
+    /// <summary>The client call that is to be answered; null if the client no longer waits for an answer.</summary>
     public required ClientCall? Call { get; set; }
 
     /// <summary>Whether this is a try-lock, which does not wait for other clients.</summary>
@@ -54,6 +54,8 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     {
         if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
         if (IsTry) return Since + TriesFor;
+
+        // Time spent without a master extends the timeout, by at most the grace period.
         var extension = IsSent && _paused < Grace ? _paused : Grace;
         return Since + Timeout + extension;
     }

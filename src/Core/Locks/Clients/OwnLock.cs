@@ -19,7 +19,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>The request that acquired or adopted the lock, and that lasts as long as the client holds it.</summary>
     public TakeLock Taken { get; set; } = taken;
 
-    /// <summary>Whether the request that acquired the lock has ended.</summary>
+    /// <summary>Whether the call that acquired the lock has ended, so that no client holds the lock any more.</summary>
     public bool IsOrphan { get; set; }
 
     public bool IsPersistent => ((LockFlags)Taken.Flags).HasAny(LockFlags.Persistent);
@@ -32,13 +32,13 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>Whether the lock represents a lockspace that the client has open.</summary>
     public bool IsSpace => LockKey.IsSpace(key);
 
-    /// <summary>The client may open a restricted lockspace.</summary>
+    /// <summary>Whether the client may open a restricted lockspace.</summary>
     public bool IsPrivileged { get; set; }
 
-    /// <summary>The rules of its lockspace.</summary>
+    /// <summary>The rules of the lock's lockspace, which are stored as the value of the lockspace's own lock.</summary>
     public SpaceTerms Terms => Space is { } space ? new SpaceTerms(space.Value.Content) : SpaceTerms.Default;
 
-    /// <summary>What the keys of its children begin with.</summary>
+    /// <summary>The prefix of the keys of this lock's children.</summary>
     public string Stem => IsSpace ? key + Terms.Masters : key;
 
     public OwnLock? Parent { get; private set; }
@@ -48,7 +48,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>The master of the lock in this view; null without a view.</summary>
     public NodeId? Master { get; set; }
 
-    /// <summary>The mode that was granted last; null before the first time.</summary>
+    /// <summary>The mode that was granted last; null until the first grant.</summary>
     public LockMode? Mode { get; private set => Recount(ref field, value); }
 
     /// <summary>The flags of the request that was granted last.</summary>
@@ -66,13 +66,16 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// </summary>
     public LockValue? Witnessed { get; set; }
 
-    /// <summary>The newest value; null if a writer may have changed the value unseen.</summary>
+    /// <summary>
+    /// The newest value; null if a writer may have changed the value unseen. Modes above <c>ConcurrentRead</c> keep
+    /// other clients from setting the value, so a lock in such a mode always has the newest.
+    /// </summary>
     public LockValue? Newest => Mode > LockMode.ConcurrentRead ? Value : Witnessed;
 
     /// <summary>The pending request to acquire or convert the lock; null if there is none.</summary>
     public LockWish? Pending { get; set => Recount(ref field, value); }
 
-    /// <summary>The tally that counts this lock until it is removed.</summary>
+    /// <summary>The counters of the lock's lockspace, which include this lock until it is removed.</summary>
     public LockspaceTally? Tally { get; set => Recount(ref field, value); }
 
     /// <summary>The mode of the last request that this lock has blocked since it was granted.</summary>
@@ -81,6 +84,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>Whether the lock has been removed, after which nothing more is reported about it.</summary>
     public bool IsOver { get; set; }
 
+    /// <summary>The lock that represents this lock's lockspace; null in the default lockspace.</summary>
     private OwnLock? Space => IsSpace ? this : Parent?.Space;
 
     public OwnLock[] CopyChildren() => _children is null ? [] : [.. _children.Values];
@@ -133,11 +137,15 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         if (mode.IsWriting()) Value = Value.After(request.Value, request.Flags, Token);
         if (request.Mode.IsWithin(mode)) Demote(request.Mode);
         else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
-        else Demote(LockModes.Common(LockModes.Common(mode, request.Mode), request.Flags.AlternativeTo(request.Mode)));
+        else Demote(CommonToAllOutcomes(mode, request));
     }
 
+    /// <summary>The strongest mode within the held mode, the requested mode and the request's alternative.</summary>
+    private static LockMode CommonToAllOutcomes(LockMode heldMode, LockWish request) =>
+        LockModes.Common(LockModes.Common(heldMode, request.Mode), request.Flags.AlternativeTo(request.Mode));
+
     /// <summary>
-    /// Sets a field that the tally depends on: the lock is subtracted before the change, and added after it.
+    /// Sets a field that the lockspace's counters depend on: the lock is subtracted before the change, and added after.
     /// </summary>
     private void Recount<T>(ref T counted, T value)
     {

@@ -6,9 +6,11 @@ namespace Ocf.Locks;
 internal sealed class OwnLocks
 {
     private static readonly Comparer<(string? Key, ulong Number)> ByKey = Comparer<(string? Key, ulong Number)>.Create(
-        static (left, right) => Compare(left.Key, right.Key) is not 0 and var order
-            ? order
-            : left.Number.CompareTo(right.Number));
+        static (left, right) =>
+        {
+            var order = Compare(left.Key, right.Key);
+            return order != 0 ? order : left.Number.CompareTo(right.Number);
+        });
 
     private readonly SortedDictionary<ulong, OwnLock> _locks = [];
     private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
@@ -32,10 +34,10 @@ internal sealed class OwnLocks
 
     public OwnLock? Find(ulong number) => _locks.GetValueOrDefault(number);
 
-    /// <summary>The lock that a call has taken, or converts.</summary>
+    /// <summary>Returns the lock that a call has acquired or is converting; null if there is none.</summary>
     public OwnLock? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
 
-    /// <summary>The lock that an earlier call of the same client has taken.</summary>
+    /// <summary>Returns the lock that an earlier call of the requesting client has acquired, or null.</summary>
     public OwnLock? TakenBy(ClientRequest asked, ulong call) =>
         Find(asked.Call with { Number = call }) is { } own && own.Taken.Call.Number == call ? own : null;
 
@@ -72,7 +74,7 @@ internal sealed class OwnLocks
         own.MoveBelow(parent: null);
         own.IsOver = true;
 
-        // A named lockspace's tally goes with its last lock.
+        // The counters of a named lockspace are removed with its last lock.
         if (own.Tally is { Entries: 1, Name: not "" } last) _spaces.Remove(last.Name);
         own.Tally = null;
     }
@@ -86,6 +88,7 @@ internal sealed class OwnLocks
         LastSpoilt = Math.Max(LastSpoilt, own.Number);
     }
 
+    /// <summary>Associates an acquiring or converting call with its lock, so that the call finds the lock.</summary>
     public void Bind(ClientCall call, OwnLock own)
     {
         Invariant.That(own is { IsOver: false, IsOrphan: false });
@@ -100,6 +103,7 @@ internal sealed class OwnLocks
 
     private LockspaceTally TallyOf(string key)
     {
+        // The empty prefix stands for the default lockspace.
         if (LockKey.IsBelow(key, stem: "")) return _defaultSpace;
         var name = LockKey.Split(key).Space;
         if (_spaces.TryGetValue(name, out var known)) return known;
@@ -111,7 +115,7 @@ internal sealed class OwnLocks
     private IEnumerable<OwnLock> Between((string?, ulong) first, (string?, ulong) last) =>
         _byKey.GetViewBetween(first, last).Select(each => _locks[each.Number]);
 
-    /// <summary>Null comes after all keys.</summary>
+    /// <summary>Compares keys ordinally. Null sorts after all keys, and serves as the open end of a range.</summary>
     private static int Compare(string? left, string? right) =>
         left is null || right is null ? string.CompareOrdinal(right, left) : string.CompareOrdinal(left, right);
 }

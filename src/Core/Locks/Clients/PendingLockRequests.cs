@@ -23,6 +23,7 @@ internal sealed class PendingLockRequests(
 
     public void SetTimeout(TimeSpan nextTimeout) => timeout = nextTimeout;
 
+    /// <summary>Numbers a lock's new request, and sends it to the lock's master as soon as that is possible.</summary>
     public void Want(OwnLock own, LockWish request, Effects effects)
     {
         Invariant.That(own is { Pending: null, IsOrphan: false });
@@ -50,7 +51,7 @@ internal sealed class PendingLockRequests(
         else Answer(own, why, effects);
     }
 
-    /// <summary>Ends the calls of a lock, which makes it an orphan.</summary>
+    /// <summary>Ends the client calls that acquired or are converting a lock, which makes the lock an orphan.</summary>
     /// <param name="outcome">The final answer to the call that acquired the lock; null if that call has ended.</param>
     public void Detach(OwnLock own, LockOutcome? outcome, Effects effects)
     {
@@ -59,6 +60,8 @@ internal sealed class PendingLockRequests(
         own.IsOrphan = true;
         locks.Unbind(own.Taken.Call);
         if (outcome is { } last) effects.Answer(own.Taken.Call, own.ToAnswer(last));
+
+        // A pending conversion is a call of its own, which needs its own final answer.
         if (own.Pending is not { Call: { } call } request) return;
         request.Call = null;
         if (call == own.Taken.Call) return;
@@ -67,7 +70,7 @@ internal sealed class PendingLockRequests(
     }
 
     /// <summary>Releases a lock and its descendants, including their pending requests.</summary>
-    /// <param name="isClean">The client wants the release, and leaves no half-finished change.</param>
+    /// <param name="isClean">Whether the client wants the release, and leaves no half-finished change.</param>
     public void Drop(OwnLock own, bool isClean, Effects effects)
     {
         foreach (var child in own.CopyChildren()) Drop(child, isClean && !child.IsOrphan, effects);
@@ -92,6 +95,10 @@ internal sealed class PendingLockRequests(
             Drop(parent, isClean: false, effects);
     }
 
+    /// <summary>
+    /// Withdraws a request whose deadline has passed. If the master does not confirm the withdrawal of a new lock
+    /// within the grace period, the timer fires again and the lock is released without confirmation.
+    /// </summary>
     public void OnTimeout(LockPatienceOver over, Effects effects)
     {
         if (Unanswered(over) is not { Pending: { } request } own) return;
@@ -111,6 +118,7 @@ internal sealed class PendingLockRequests(
         }
     }
 
+    /// <summary>Whether the timer belongs to a request that is no longer pending.</summary>
     public bool IsStale(LockPatienceOver over) => Unanswered(over) is null;
 
     /// <summary>
@@ -201,6 +209,8 @@ internal sealed class PendingLockRequests(
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
+
+            // All other outcomes answer a request, so the master must have been sent one.
             (_, null or { IsSent: false }) => false,
             (LockOutcome.Granted, var request) => IsValidGrant(own, request, update),
             (LockOutcome.Demoted, var request) => request.Flags.HasAny(LockFlags.DemoteOnDeadlock),
@@ -283,6 +293,8 @@ internal sealed class PendingLockRequests(
         Invariant.That(own.IsOver);
         var leavesValue = own is { IsSpace: false, Pending.ChangesValue: true };
         if (leavesValue && own.Pending is { IsSent: false }) isClean = false;
+
+        // An unclean end of a writer may leave a half-finished change, which makes the value stale.
         var isSpoilt = !isClean && own.Mode?.IsWriting() == true;
         if (isSpoilt || leavesValue) locks.Spoil(own);
         var newest = own.Master is { } master && !masters.IsOpen(master) && tenure.IsValid ? own.Newest : null;

@@ -19,7 +19,10 @@ internal sealed class PendingReleases(LockPost post)
 
     public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, Call: default, to));
 
-    /// <summary>Called at the end of each step.</summary>
+    /// <summary>
+    /// Requests receipts for the releases that have just been sent, and sends the replies whose receipts have arrived.
+    /// The lock manager calls this at the end of each step.
+    /// </summary>
     public void Advance(Effects effects)
     {
         if (_unsent.Count > 0 && post.IsFlushed)

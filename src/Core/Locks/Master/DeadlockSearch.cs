@@ -52,6 +52,7 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
         effects.Send(view.Nodes, new WaitsWanted(view.Id, _round));
     }
 
+    /// <summary>Reports each cycle that the previous round has found too to the node of its victim.</summary>
     private void Judge(Instant now, Effects effects)
     {
         var cycles = _graph.FindCycles();

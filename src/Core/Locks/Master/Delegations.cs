@@ -48,6 +48,7 @@ internal sealed class Delegations(View view)
         return true;
     }
 
+    /// <summary>Whether a returned name is currently delegated to the sender, by the grant that it cites.</summary>
     public bool IsInForce(NodeId from, NameReturned returned) =>
         _names.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
@@ -71,6 +72,7 @@ internal sealed class Delegations(View view)
     /// because that delegate reports its own state.
     /// </summary>
     public static bool IsOutdated(BroughtValue previous, View view) =>
+        // Lock number zero marks the placeholder for an unknown writer, and Life is the incarnation of its node.
         previous.Writer is { Number: 0, Life: > 0 } writer
         && view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life;
 

@@ -3,7 +3,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>One lock of one client, as the master of its name sees it.</summary>
+/// <summary>
+/// One lock of one client, as the master of its name sees it: the mode that it holds, and the mode that it waits for.
+/// </summary>
+/// <param name="id">The client's node, that node's incarnation, and the lock's number there.</param>
+/// <param name="range">The part of the name that the lock covers; null for all of it.</param>
 internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 {
     // A bit for each mode that the holder has been notified of since the grant, and for each weaker mode within those.
@@ -13,13 +17,13 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 
     public LockRange? Range => range;
 
-    /// <summary>Null until it is granted for the first time.</summary>
+    /// <summary>The granted mode; null until the first grant.</summary>
     public LockMode? Mode { get; private set; }
 
     /// <summary>The mode that the claim waits for; null if it is not waiting.</summary>
     public LockMode? Wanted { get; set; }
 
-    /// <summary>Grows with each grant of the name.</summary>
+    /// <summary>The fencing token of the claim's last grant. Tokens grow with each grant of the name.</summary>
     public ulong Token { get; private set; }
 
     /// <summary>The flags of the claim's last request.</summary>

@@ -12,6 +12,7 @@ internal sealed class LockIntake(View view, TimeSpan pause)
     /// <summary>The largest exponent by which the retry interval grows.</summary>
     private const int MaxBackoff = 4;
 
+    // By node index: the offset at which that member's next part must begin.
     private readonly int[] _next = new int[view.Nodes.IndexLimit];
     private NodeSet _complete;
 

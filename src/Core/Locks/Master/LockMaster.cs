@@ -30,6 +30,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     // By member: the highest number of a lock that has ended there with changes that its master may not know.
     private readonly ulong[] _lastSpoilt = new ulong[view.Nodes.IndexLimit];
+
+    // The counter in the low bits of the greatest token that this node has issued or seen.
     private ulong _decisions;
 
     /// <summary>Whether this master knows all existing locks, and so grants requests.</summary>
@@ -45,7 +47,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         _names.Values.Select(each => each.Legacy(Decides(each.Name))).OfType<BroughtValue>()
             .Concat(_delegations.Legacy);
 
-    /// <summary>Which lock waits for which.</summary>
+    /// <summary>The edges of the wait-for graph on all names that this node decides.</summary>
     public IEnumerable<LockWait> Waits => _names.Values.SelectMany(each => each.Queue.Waits);
 
     private Witnesses Witnesses => field ??= new Witnesses(view.Id, _notices);
@@ -108,6 +110,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(view.Contains(from));
         if (_delegations.TryHold(from, order, post, effects)) return;
         var decides = Decides(order.Name);
+
+        // A lock that is released before this master opens sends its value along, which would otherwise be lost.
         if (!decides && order.Newest is { } newest)
             NameOf(order.Name).Learn(new BroughtValue(order.Name, newest, Writer: default));
         var isAsk = order.Kind == LockOrderKind.Ask;
@@ -146,6 +150,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
             Witnesses.Watch(name, effects);
         }
 
+        // If this node has too many delegated names, return one that no lock uses.
         if (delegated.Surplus is { } surplus && !_names.ContainsKey(surplus)) GiveBack(surplus, effects);
     }
 
@@ -218,6 +223,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         claim.Flags = (LockFlags)order.Flags;
         claim.Signal = order.Signal;
         claim.Asked = NextToken();
+
+        // The name may represent a lockspace, whose rules can refuse the client.
         if (LockKey.IsSpace(name.Name) && name.Admit(order, claim.Asked) is { } refusal)
         {
             _notices.Send(claim, refusal, effects);
@@ -249,6 +256,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         }
     }
 
+    /// <summary>Handles an order that ends a lock, its role as a witness, or its wait.</summary>
     private void End(MasteredLock name, LockClaim claim, LockOrderKind kind, Effects effects)
     {
         Invariant.That(kind != LockOrderKind.Ask);
@@ -267,6 +275,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         while (name.Queue.GrantNext(NextToken()) is { } granted) _notices.ReportGranted(name, granted, effects);
         Invariant.That(!name.Queue.HasWaiter || name.Queue.Granted.Count > 0);
         _notices.NotifyOfWaiters(name.Queue, effects);
+
+        // Orders that have waited for the witnesses to resign are handled last.
         var held = name.TakeHeld();
         if (name.Queue.IsEmpty) _names.Remove(name.Name);
         else if (held.Count == 0) Witnesses.Watch(name, effects);

@@ -14,7 +14,10 @@ internal sealed class LockNotices(LockPost post)
         post.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, LockMode.Null, claim.Token, value), effects);
     }
 
-    /// <param name="isDelegated">The grant also delegates the name to the claim's node.</param>
+    /// <summary>
+    /// Reports a grant to the claim's node. The claim becomes a witness of the value if its mode allows that and the
+    /// name has had no recent writer. With <paramref name="isDelegated"/>, the grant also delegates the name.
+    /// </summary>
     public void ReportGranted(MasteredLock name, LockClaim claim, Effects effects, bool isDelegated = false)
     {
         Invariant.That(claim is { Mode: not null, Wanted: null });

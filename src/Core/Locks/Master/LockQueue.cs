@@ -16,12 +16,12 @@ internal sealed class LockQueue
 
     public bool IsEmpty => _granted.Count + _waiting.Count == 0;
 
-    /// <summary>One client has the lock, and no other wants it.</summary>
+    /// <summary>Whether exactly one client holds the lock, and no other waits for it.</summary>
     public bool HasOnlyOne => _granted.Count == 1 && _waiting.Count == 0;
 
     public bool HasWaiter => Next is not null;
 
-    /// <summary>A claim has or wants a mode in which it can change the value.</summary>
+    /// <summary>Whether any claim holds or waits for a mode in which it can change the value.</summary>
     public bool HasWriter => _granted.Exists(IsWriter) || _waiting.Exists(IsWriter);
 
     public IEnumerable<LockClaim> Waiters => _converting.Concat(_waiting);
@@ -81,7 +81,8 @@ internal sealed class LockQueue
     {
         Invariant.That(claim.Wanted is null);
         var isNew = claim.Mode is null;
-        var isTurn = isNew ? Next is null : _converting.Count == 0 || !claim.Flags.HasAny(LockFlags.QueueConversion);
+        var conversionMayProceed = _converting.Count == 0 || !claim.Flags.HasAny(LockFlags.QueueConversion);
+        var isTurn = isNew ? Next is null : conversionMayProceed;
         if ((isTurn || claim.IsUnordered) && Possible(claim, mode) is { } possible)
         {
             if (isNew) _granted.Add(claim);

@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>One name on its master: the clients that have it or wait for it, and its value (paper 4.5).</summary>
+/// <summary>
+/// A master's state for one lock name (paper 4.5): the claims that hold it or wait for it, its value, and its
+/// witnesses. <see cref="LockMaster"/> keeps one for each name in use.
+/// </summary>
 internal sealed class MasteredLock(string name)
 {
     // What the master of an earlier view has reported about the name.
@@ -37,7 +40,7 @@ internal sealed class MasteredLock(string name)
     /// <summary>
     /// Returns the value and writer to pass to the next master; null if this master does not know them for certain.
     /// </summary>
-    /// <param name="isOpen">This master has granted locks, and knows every change since.</param>
+    /// <param name="isOpen">Whether this master grants locks, and so knows every change of the value.</param>
     public BroughtValue? Legacy(bool isOpen)
     {
         Invariant.That(isOpen || Held is null);
@@ -84,7 +87,7 @@ internal sealed class MasteredLock(string name)
         if (claim.Mode?.IsWriting() == true || claim.Wanted?.IsWriting() == true) Rest = NameRest.Stirred;
     }
 
-    /// <returns>The orders that have waited for the witnesses, once all have resigned.</returns>
+    /// <summary>Removes and returns the deferred orders once all witnesses have resigned; until then, none.</summary>
     public IReadOnlyList<(NodeId From, LockOrder Order)> TakeHeld()
     {
         if (Held is not { } held || HasWitness) return [];

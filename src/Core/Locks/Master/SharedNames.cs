@@ -38,6 +38,7 @@ internal sealed class SharedNames(ViewId view)
         }
     }
 
+    /// <summary>Ends a period, and forgets the names whose requesting node has not changed during it.</summary>
     public void OnDue(Effects effects)
     {
         Invariant.That(_isDue);

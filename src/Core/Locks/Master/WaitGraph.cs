@@ -45,10 +45,12 @@ internal sealed class WaitGraph
         while (PruneDeadEnds(next))
         {
             var cycle = CycleIn(next);
+
+            // The victim is the last in descending order; it is the default if no lock belongs to a transaction.
             var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
                 .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
-            // A cycle without a transaction is not reported. It is only broken in the graph, so that the search goes
-            // on.
+
+            // A cycle without a transaction is not reported. It is only broken in the graph, so the search can go on.
             var broken = owned == default ? cycle[^1] : owned;
             if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
             var isBroken = next.Remove(broken);
@@ -78,6 +80,8 @@ internal sealed class WaitGraph
             }
 
             if (!_locks.TryGetValue(other, out var known) || known.Owner == "") continue;
+
+            // The blocker is granted, so the wait ends only after all pending requests of its transaction.
             foreach (var (id, same) in _locks)
                 if (same.Owner == known.Owner && _waits.ContainsKey(id))
                     next.Add(id);

@@ -26,6 +26,8 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
         if (order.Kind is LockOrderKind.Release or LockOrderKind.Abandon)
             name.Held?.RemoveAll(each => each.From == from && each.Order.Number == order.Number);
         if (order.Kind is not (LockOrderKind.Ask or LockOrderKind.Cancel)) return false;
+
+        // Unless a dismissal is already under way, only a request to write starts one.
         if (name.Held is null)
         {
             if (order.Kind != LockOrderKind.Ask || !order.Mode.IsWriting()) return false;
@@ -74,10 +76,13 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
     }
 }
 
-/// <summary>How recently a name has had a writer.</summary>
+/// <summary>
+/// How recently a name has had a writer. A writer's request makes the name <c>Stirred</c>. Once no writer is left, a
+/// timer is set and the name is <c>Settling</c>. If no writer asks before the timer fires, it becomes <c>Calm</c>.
+/// </summary>
 internal enum NameRest
 {
-    /// <summary>Long ago, or never: a lock becomes a witness with its grant.</summary>
+    /// <summary>The last writer was long ago, or there was none: a lock becomes a witness with its grant.</summary>
     Calm,
 
     /// <summary>A writer has asked since the last timer was set.</summary>
@@ -91,4 +96,5 @@ internal enum NameRest
 internal abstract record MasterAlarm(ViewId View) : Alarm;
 
 /// <summary>The timer for checking whether a name has had no writer for long enough.</summary>
+/// <param name="Turn">Identifies the timer. It is ignored unless it is the one that was last set for the name.</param>
 internal sealed record WitnessesDue(ViewId View, string Name, ulong Turn) : MasterAlarm(View);

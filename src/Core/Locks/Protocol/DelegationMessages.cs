@@ -38,8 +38,10 @@ public sealed partial record NameReturned(
     }
 }
 
-/// <summary>A lock that a client has, or waits for.</summary>
+/// <summary>A lock that a client holds or waits for, as a delegate returns it to the name's master.</summary>
 /// <param name="Number">Identifies the lock within that incarnation of its node.</param>
+/// <param name="Mode">The granted mode; null if the lock has never been granted.</param>
+/// <param name="Wanted">The mode that the lock waits for; null if it is not waiting.</param>
 /// <param name="Notified">A bit for each mode that its client need not be notified of again.</param>
 /// <param name="Asked">
 /// The sequence number of the lock's last request, which grows with each request for the name.

@@ -6,18 +6,18 @@ namespace Ocf.Locks;
 /// <param name="After">
 /// Lists only locks with a greater key. This allows paging, because an answer is limited in size.
 /// </param>
-/// <param name="Filter">Absent for all locks.</param>
+/// <param name="Filter">Which locks to list; absent for all.</param>
 [Wire(13, 19), Since(2)]
 public sealed partial record ListLocks([Max(LockLimits.Key)] string After, LockFilter? Filter) : ClientRequest
 {
-    /// <summary>How many locks one node names in an answer.</summary>
+    /// <summary>The most locks that one node contributes to an answer.</summary>
     public const int MaxLocks = 64;
 }
 
-/// <summary>Which locks are listed.</summary>
-/// <param name="Name">If not empty, only those of that name, below whichever parent.</param>
-/// <param name="Space">If present, only those in that lockspace; empty for the default one.</param>
-/// <param name="Range">If present, only those that compete with that range.</param>
+/// <summary>Selects the locks that <see cref="ListLocks"/> returns.</summary>
+/// <param name="Name">If not empty, only locks with this name are listed, whatever their parent.</param>
+/// <param name="Space">If present, only locks in this lockspace are listed; empty means the default lockspace.</param>
+/// <param name="Range">If present, only locks whose range competes with this range are listed.</param>
 [Wire]
 public sealed partial record LockFilter(
     LockSelection Selection = LockSelection.All,
@@ -43,7 +43,7 @@ public enum LockSelection
 /// <summary>
 /// A page of locks, ordered by name. All locks of one name are in the same answer, as far as they fit.
 /// </summary>
-/// <param name="IsMore">There may be names after the last one.</param>
+/// <param name="IsMore">Whether more names may follow after the last one.</param>
 /// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
 /// <param name="IsTooEarly">
 /// The cluster's protocol level has no locks yet: none is granted before all nodes have been members at once, with a
@@ -59,14 +59,16 @@ public sealed partial record LocksListed(
     public const int MaxLocks = 800;
 }
 
-/// <summary>One lock of one client.</summary>
+/// <summary>One row of a list of locks: a lock that one client holds or waits for.</summary>
 /// <param name="Key">The same for all locks of one name under the same parents in one lockspace.</param>
 /// <param name="Node">The node of the client.</param>
 /// <param name="Number">Identifies the lock within its node.</param>
-/// <param name="Mode">The mode that it has; null if it has none yet.</param>
-/// <param name="Wanted">The mode that it waits for; null if it waits for none.</param>
-/// <param name="Waits">How long it has waited. For a deadlock victim, how long ago it was refused.</param>
-/// <param name="Master">The node that decides about it.</param>
+/// <param name="Mode">The granted mode; null if the lock has not been granted yet.</param>
+/// <param name="Wanted">The mode that the lock waits for; null if it is not waiting.</param>
+/// <param name="Waits">How long the lock has waited. For a deadlock victim, how long ago it was refused.</param>
+/// <param name="Text">The client's description of itself.</param>
+/// <param name="Owner">The transaction that the lock belongs to, or empty.</param>
+/// <param name="Master">The node that grants the locks of this name.</param>
 /// <param name="Value">The lock's value as its client knows it.</param>
 /// <param name="Cycle">For a deadlock victim, the transactions in the cycle, as many as fit.</param>
 [Wire]

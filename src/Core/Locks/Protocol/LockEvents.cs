@@ -5,9 +5,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>A master has learnt which locks there are, and grants from now on.</summary>
+/// <summary>A master has recovered the existing locks after a view change, and grants locks from now on.</summary>
+/// <param name="Names">How many lock names the master has recovered.</param>
 /// <param name="Stale">How many of these names have a value that may be stale.</param>
-/// <param name="Witnessed">How many have a value that only a witness shows to be the newest.</param>
+/// <param name="Witnessed">
+/// How many have a value that is known to be the newest only because a holder was its witness; see
+/// <see cref="Witnesses"/>.
+/// </param>
 public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : TopicNews
 {
     internal override string TopicName => Topics.Locks;

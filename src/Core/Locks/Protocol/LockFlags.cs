@@ -55,14 +55,15 @@ public enum LockFlags : uint
     NotifyOfEach = 8192,
 }
 
-/// <summary>What follows from the flags of a request.</summary>
+/// <summary>Helpers for reading the flags of a lock request.</summary>
 internal static class LockFlagSets
 {
     public static bool HasAny(this LockFlags flags, LockFlags some) => (flags & some) != 0;
 
-    /// <summary>The mode that will do instead of the requested one; that mode itself if there is no other.</summary>
-    public static LockMode AlternativeTo(this LockFlags flags, LockMode mode) =>
-        flags.HasAny(LockFlags.OrProtectedRead) ? LockMode.ProtectedRead
-        : flags.HasAny(LockFlags.OrConcurrentWrite) ? LockMode.ConcurrentWrite
-        : mode;
+    /// <summary>Returns the mode that the request also accepts; the requested mode if it has no alternative.</summary>
+    public static LockMode AlternativeTo(this LockFlags flags, LockMode mode)
+    {
+        if (flags.HasAny(LockFlags.OrProtectedRead)) return LockMode.ProtectedRead;
+        return flags.HasAny(LockFlags.OrConcurrentWrite) ? LockMode.ConcurrentWrite : mode;
+    }
 }

@@ -20,7 +20,7 @@ internal static class LockKey
     public static bool IsName(string name, int most) =>
         name != "" && Encoding.UTF8.GetByteCount(name) <= most && !name.AsSpan().ContainsAnyInRange('\0', BeforeChild);
 
-    /// <summary>The key of the lock that each user of a lockspace has.</summary>
+    /// <summary>Returns the key of the lock that a client holds for as long as it has the lockspace open.</summary>
     public static string OfSpace(string space) => space + AfterSpace;
 
     public static bool IsSpace(string key) => key is [.., AfterSpace];
@@ -43,10 +43,12 @@ internal static class LockKey
     public static ReadOnlySpan<char> MastersOf(string key)
     {
         var begin = key.IndexOf(AfterSpace) + 1;
+
+        // A key in the default lockspace has no terminator, and a lockspace's own key ends with it.
         return begin == 0 || begin == key.Length ? [] : key.AsSpan(begin, key.IndexOf(BeforeChild) - begin);
     }
 
-    /// <summary>The lockspace, or empty; and the names from the topmost parent down.</summary>
+    /// <summary>Returns a key's lockspace (empty for the default one) and its names, topmost parent first.</summary>
     public static (string Space, string[] Path) Split(string key)
     {
         var end = key.IndexOf(AfterSpace);
@@ -57,8 +59,10 @@ internal static class LockKey
     /// <summary>Whether a key received from another node is well formed.</summary>
     public static bool IsKey(string key)
     {
+        if (key == "") return false;
         var begin = key.IndexOf(AfterSpace) + 1;
-        return key != "" && (begin == 0 || begin == key.Length || key.IndexOf(BeforeChild) >= begin)
-            && SpaceTerms.AreMasters(MastersOf(key));
+        var hasNoMasterList = begin == 0 || begin == key.Length;
+        var isNameAfterMasters = key.IndexOf(BeforeChild) >= begin;
+        return (hasNoMasterList || isNameAfterMasters) && SpaceTerms.AreMasters(MastersOf(key));
     }
 }

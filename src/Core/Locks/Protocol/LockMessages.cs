@@ -35,16 +35,19 @@ public sealed partial record MasterWanted(ViewId View) : LockMessage
 public sealed partial record MasterOpen(ViewId View) : LockMessage;
 
 /// <summary>A new master asks a member for its clients' locks on the names of that master.</summary>
-/// <param name="From">The offset up to which the master already has the answer.</param>
+/// <param name="From">The offset of the first item to send. The master already has the items before it.</param>
 [Wire(13, 2), Since(2)]
 public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int From) : LockMessage
 {
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>One part of the answer to <c>LocksWanted</c>.</summary>
+/// <summary>
+/// One part of the answer to <c>LocksWanted</c>, in which a member reports its locks and values to a new master.
+/// </summary>
 /// <param name="From">The offset that was requested.</param>
 /// <param name="Next">Where the next part begins.</param>
+/// <param name="Locks">The granted locks of the member's clients.</param>
 /// <param name="Values">What the member knows as the former master of these names.</param>
 /// <param name="LastSpoilt">
 /// The highest number of a lock on the member that ended with changes that its master may not know. Each writer with a
@@ -67,7 +70,7 @@ public sealed partial record LocksBrought(
 /// <summary>A granted lock, as reported to a new master.</summary>
 /// <param name="Number">Identifies the lock within that incarnation of its node.</param>
 /// <param name="Value">The value as the client knows it, or last wrote it.</param>
-/// <param name="IsWitness">No writer has been admitted since the lock got that value.</param>
+/// <param name="IsWitness">Whether the master has admitted no writer since the lock got that value.</param>
 /// <param name="Flags">The flags with which the lock was acquired.</param>
 [Wire]
 public readonly partial record struct BroughtLock(
@@ -84,8 +87,8 @@ public readonly partial record struct BroughtLock(
         && (!IsWitness || (Range is null && Mode <= LockMode.ConcurrentRead));
 }
 
-/// <summary>The value of a lock as its former master knows it.</summary>
-/// <param name="Writer">The lock that could change it; the default if none could.</param>
+/// <summary>The value of a lock name, as its master in an earlier view reports it to the new master.</summary>
+/// <param name="Writer">The lock that was allowed to change the value; the default if there was none.</param>
 [Wire]
 public readonly partial record struct BroughtValue(
     [Max(LockLimits.Key)] string Name, LockValue Value, ProgramCall Writer);
@@ -102,6 +105,7 @@ public sealed partial record LocksOrdered(
     internal override bool IsPlausible => base.IsPlausible && Orders.All(order => order.IsPlausible);
 }
 
+/// <summary>What a <see cref="LockOrder"/> asks the master to do.</summary>
 public enum LockOrderKind
 {
     /// <summary>Acquires a lock in the given mode, or converts it to that mode.</summary>
@@ -161,11 +165,12 @@ public sealed partial record LocksDecided(
 }
 
 /// <summary>One decision or notification from a master about a lock.</summary>
-/// <param name="Mode">The mode that the lock has, or that others wait for.</param>
+/// <param name="Number">Identifies the lock within the receiving node.</param>
+/// <param name="Mode">In a grant, the granted mode. In a notification, the mode that another lock waits for.</param>
 /// <param name="Delegated">
 /// The name of the lock if it is delegated to the receiver with this grant; otherwise empty.
 /// </param>
-/// <param name="IsWitness">The value of this grant is the newest until the lock is dismissed.</param>
+/// <param name="IsWitness">Whether the granted value stays the newest until the master dismisses the lock.</param>
 /// <param name="Signal">The signal of the blocked request.</param>
 [Wire]
 public readonly partial record struct LockNews(
@@ -178,13 +183,14 @@ public readonly partial record struct LockNews(
     bool IsWitness = false,
     ulong Signal = 0);
 
-/// <summary>A member wants to know which locks the clients on the others have and want.</summary>
-/// <param name="Number">Counts these questions of one incarnation of a node.</param>
+/// <summary>Asks a member for the locks that its clients hold or wait for, to answer <c>ListLocks</c>.</summary>
+/// <param name="Number">The sequence number of this query within the sender's incarnation.</param>
+/// <param name="After">Only locks with a greater key are listed.</param>
 [Wire(13, 6), Since(2)]
 public sealed partial record LockListWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string After, LockFilter Filter) : LockMessage;
 
-/// <summary>The locks of the clients on one node, by name.</summary>
+/// <summary>The answer to the <c>LockListWanted</c> with the same number: the locks of the sender's clients.</summary>
 [Wire(13, 7), Since(2)]
 public sealed partial record LockListTold(
     ViewId View, ulong Number, [Max(ListLocks.MaxLocks)] IReadOnlyList<LockSeen> Locks) : LockMessage;
@@ -212,5 +218,9 @@ internal sealed record LockPostDue : Alarm
 }
 
 /// <summary>The timer for a lock request's timeout.</summary>
+/// <param name="Number">The number of the lock.</param>
 /// <param name="Turn">The sequence number of the request.</param>
+/// <param name="IsAfterGrace">
+/// Whether this is the second timer, which ends the wait for the master to confirm that the request is withdrawn.
+/// </param>
 internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline, bool IsAfterGrace = false) : Alarm;

@@ -27,10 +27,10 @@ public enum LockMode
 /// <summary>How the modes relate to each other.</summary>
 public static class LockModes
 {
-    /// <summary>By mode: a bit for each mode that others may have beside it.</summary>
+    /// <summary>The compatibility matrix. For each held mode, bit n is set if others may hold mode n too.</summary>
     private static readonly byte[] Beside = [0b111111, 0b011111, 0b000111, 0b001011, 0b000011, 0b000001];
 
-    /// <summary>Whether another client may have that mode beside this one.</summary>
+    /// <summary>Whether another client may hold <paramref name="other"/> while this mode is held.</summary>
     public static bool Allows(this LockMode held, LockMode other) => (Beside[(int)held] >> (int)other & 1) != 0;
 
     /// <summary>Whether the mode is no stronger than the other, so that a conversion to it never waits.</summary>

@@ -31,6 +31,7 @@ internal static class LockPlace
             mastersToSkip--;
         }
 
+        // The lockspace names no master that is in the view, so any member may be the master.
         var membersToSkip = (int)(hash % (uint)view.Nodes.Count);
         foreach (var node in view.Nodes)
         {

@@ -36,7 +36,7 @@ internal sealed class LockPost(NodeId self)
 
     public bool IsCongested => _boxes?.Any(box => box?.Ready.Count > Link.MaxQueued) == true;
 
-    /// <summary>Nothing waits for <see cref="Send"/>.</summary>
+    /// <summary>Whether no queued item is waiting for <see cref="Send"/>.</summary>
     public bool IsFlushed => _to.IsEmpty;
 
     /// <summary>Queues a request for the master of a name.</summary>
@@ -187,6 +187,7 @@ internal sealed class LockPost(NodeId self)
         effects.Send(node, new LockReceiptWanted(_view, peer.Sent));
     }
 
+    /// <summary>Marks a node as having queued items, sets the flush timer if needed, and returns its state.</summary>
     private Box SendSoon(NodeId to, Effects effects)
     {
         _to += to;
@@ -201,6 +202,7 @@ internal sealed class LockPost(NodeId self)
         return _boxes[node.Index] ??= new Box();
     }
 
+    /// <summary>The queued items and the sequence numbers (serials) of the exchange with one node.</summary>
     private sealed class Box
     {
         public List<LockOrder> Orders { get; } = [];
@@ -228,7 +230,7 @@ internal sealed class LockPost(NodeId self)
         /// <summary>The serial of the last message for whose receipt a client waits.</summary>
         public ulong Awaited { get; set; }
 
-        /// <summary>How many messages of that node have come without a gap.</summary>
+        /// <summary>The serial of the last message that has arrived from the node without a gap.</summary>
         public ulong Accepted { get; set; }
 
         public void Clear()
@@ -240,5 +242,5 @@ internal sealed class LockPost(NodeId self)
     }
 }
 
-/// <summary>The messages to a node up to a serial.</summary>
+/// <summary>A point to wait for: the node must have acknowledged all messages up to the serial.</summary>
 internal readonly record struct PostMark(NodeId Node, ulong Serial);

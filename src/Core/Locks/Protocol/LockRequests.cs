@@ -15,12 +15,12 @@ public abstract record LockRequest : ClientRequest
 }
 
 /// <summary>
-/// A client takes a lock (paper 4.5), and has it for as long as this request lasts: until the client wants no more
-/// answers, dies, or its node ends. Its children end with it, except for persistent ones, which become orphans.
+/// A client acquires a lock (paper 4.5), and holds it for as long as this request lasts: until the client ends the
+/// call, dies, or its node ends. Child locks end with it, except for persistent ones, which become orphans.
 /// </summary>
 /// <param name="Patience">
-/// The longest wait, plus up to 0.4 s for the master. Zero means no waiting. A negative value, or one above a day,
-/// means no limit.
+/// The timeout, to which up to 0.4 s are added for the master. Zero means no waiting. A negative value, or one above a
+/// day, means no limit.
 /// </param>
 /// <param name="Text">The client's description of itself, which others can read.</param>
 /// <param name="Owner">
@@ -47,6 +47,7 @@ public sealed partial record TakeLock(
     ulong Signal = 0,
     [Max(LockLimits.BinaryName)] Payload BinaryName = default) : LockRequest
 {
+    /// <summary>The longest timeout. A request with a longer one waits without limit.</summary>
     public static readonly TimeSpan MaxPatience = TimeSpan.FromDays(1);
 }
 

@@ -17,7 +17,7 @@ public readonly partial record struct LockValue(
 {
     public static LockValue None => default;
 
-    /// <summary>The content as UTF-8. Bytes that are no text read as U+FFFD.</summary>
+    /// <summary>The content decoded as UTF-8. Invalid bytes are replaced by U+FFFD.</summary>
     public string Text => Encoding.UTF8.GetString(Content.Bytes.Span);
 
     /// <summary>The value after a conversion by the writer that has this token.</summary>
@@ -73,6 +73,6 @@ public static class LockLimits
     /// <summary>The length of a client's description of itself.</summary>
     public const int Text = 64;
 
-    /// <summary>The most parts of one message.</summary>
+    /// <summary>The most items, such as locks or requests, in one list of a message.</summary>
     internal const int Parts = 128;
 }

@@ -22,10 +22,12 @@ internal readonly record struct SpaceTerms(Payload Content)
 
     public bool IsRestricted => Content.Bytes.Span[2] != Zero;
 
-    /// <summary>The masters, with one character for each share of the names (see <see cref="NodeOf"/>).</summary>
+    /// <summary>
+    /// The masters, one character each (see <see cref="NodeOf"/>). A node that appears twice gets twice as many names.
+    /// </summary>
     public string Masters => Encoding.ASCII.GetString(Content.Bytes.Span[3..]);
 
-    /// <summary>Whether terms received from another node are well formed.</summary>
+    /// <summary>Whether rules received from another node are well formed.</summary>
     public bool IsPlausible =>
         Content.Bytes.Length >= 3 && ValueLength is >= 0 and <= LockLimits.Value && AreMasters(Masters);
 
@@ -34,9 +36,10 @@ internal readonly record struct SpaceTerms(Payload Content)
 
     public static NodeId NodeOf(char master) => new((byte)(master - Zero));
 
-    /// <returns>Null if a master is no node of the cluster.</returns>
+    /// <summary>Encodes the rules. Returns null if they name a master that is not a node of the cluster.</summary>
     public static SpaceTerms? Of(LockspaceRules rules, ClusterConfiguration cluster)
     {
+        // The masters are listed in the order of the nodes, so that equal rules always have the same encoding.
         var masters = new List<int>();
         foreach (var node in cluster.MemberNodes)
             masters.AddRange(rules.Masters.Where(name => name == cluster.NameOf(node)).Select(_ => (int)node.Index));

@@ -11,7 +11,7 @@ public sealed partial record DeadlockSuspected(ViewId View) : LockMessage
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>The coordinator asks which client waits for which.</summary>
+/// <summary>The coordinator asks a member for its part of the wait-for graph. It answers <c>WaitsTold</c>.</summary>
 /// <param name="Round">The sequence number of this query within the view.</param>
 [Wire(13, 9), Since(2)]
 public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage;
@@ -61,4 +61,6 @@ public sealed partial record DeadlockFound(
 /// <summary>
 /// The timer for checking whether a transaction's lock request is still waiting, and so may be deadlocked.
 /// </summary>
+/// <param name="Number">The number of the lock.</param>
+/// <param name="Turn">The sequence number of the request.</param>
 internal sealed record LongWaitDue(ulong Number, ulong Turn) : Alarm;

@@ -19,6 +19,7 @@ internal sealed class ActionRecorder(ChangeHistory history)
 
     public TopicTail Topic { get; } = new(Topics.Resources, history);
 
+    /// <summary>Each resource's last placement before the recent actions, then those actions; oldest first.</summary>
     public IEnumerable<ActionSummary> All => _placed.Values.OrderBy(each => each.At).Concat(_recent);
 
     /// <summary>
@@ -34,6 +35,7 @@ internal sealed class ActionRecorder(ChangeHistory history)
                     Add(new ActionSummary(seconds * 1000L, resource, action, node, reason));
     }
 
+    /// <summary>Forgets the placements of resources that are no longer configured.</summary>
     public void OnReconfigured()
     {
         _changes++;

@@ -35,6 +35,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
             foreach (var (_, gone) in _known.Where(each => !kept.Contains(each.Key)).ToArray()) Set(gone.Name, null);
         }
 
+        // Only node attributes count, except for those that store the failures of a resource.
         foreach (var (name, value) in changed.Changes)
             if (name.Scope is AttributeName.Transient or AttributeName.Permanent
                 && FailureMemory.ResourceOf(name) is null)
@@ -45,6 +46,8 @@ internal sealed class AttributeRecorder(ChangeHistory history)
     private void Compare(string mode, NodeSet before, NodeSet now)
     {
         if (!_wasCurrent) return;
+
+        // Each node that is in exactly one of the two sets has entered or left the mode.
         foreach (var node in ((before - now) | (now - before)) & history.Configuration.AllNodes)
         {
             var name = history.Configuration.NameOf(node);

@@ -5,7 +5,10 @@ using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
-/// <summary>The last changes of this incarnation, numbered from 1. They are kept in memory only.</summary>
+/// <summary>
+/// A ring buffer of the last changes that this node has observed, numbered from 1 within this incarnation. The
+/// recorders add to it, and the monitoring service reads it. It is kept in memory only.
+/// </summary>
 /// <param name="date">Reads the wall clock, in milliseconds since 1970.</param>
 internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
 {
@@ -33,11 +36,13 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
 
     public string Self => node.Configuration.NameOf(node.Self);
 
+    /// <summary>How often each kind has occurred. Gaps and the kinds that only monitors add are left out.</summary>
     public IEnumerable<EventCount> Counts =>
         from kind in Enum.GetValues<ChangeKind>()
         where kind is >= ChangeKind.DaemonStarted and <= ChangeKind.ConfigurationChanged
         select new EventCount(kind, _counts[(int)kind]);
 
+    /// <summary>Stamps a change with the time, the view and the next sequence number, and stores it.</summary>
     public void Add(Change change)
     {
         var place = (int)(Last % Capacity);
@@ -62,6 +67,8 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     public ChangeBatch Read(long after, bool withAttributes)
     {
         Invariant.That(after >= 0 && after <= Last);
+
+        // Changes that have been overwritten are skipped, and the batch reports their number as missed.
         var first = Math.Max(after, Last - _ring.Count);
         var last = Math.Min(Last, first + ChangeBatch.MaxChanges);
         var changes = new List<Change>((int)(last - first));

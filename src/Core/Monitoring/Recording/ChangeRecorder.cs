@@ -59,10 +59,10 @@ internal sealed class ChangeRecorder : IHostObserver
 
     public ActionRecorder Actions { get; }
 
-    /// <summary>The host must call its agents through this.</summary>
+    /// <summary>Wraps the agent runner. The host must call its agents through it, so that they are recorded.</summary>
     public InstanceRecorder Instances { get; }
 
-    /// <summary>In milliseconds since 1970.</summary>
+    /// <summary>When this incarnation started, in milliseconds since 1970.</summary>
     public long StartedAt { get; private set; }
 
     public void OnStep(NodeId node, int component, in Input input)
@@ -141,7 +141,7 @@ internal sealed class ChangeRecorder : IHostObserver
         }
     }
 
-    /// <summary>The oldest transactions in doubt, and then those of unknown age.</summary>
+    /// <summary>Returns the transactions in doubt: the oldest first, and those of unknown age last.</summary>
     public IEnumerable<TransactionSummary> InDoubt() =>
         from monitor in _stack.Components.OfType<TransactionMonitor>()
         from each in monitor.InDoubt.Take(Inventory.MaxRows)

@@ -52,7 +52,7 @@ internal sealed class FencingRecorder(ChangeHistory history)
                 break;
             case DeviceCheckEnded check:
                 _checks[check.Device] = (now, check.Works);
-                // The previous incarnation may have reported a failure.
+                // Record each first result after a restart: the previous incarnation may have reported a failure.
                 if (history.PreviousIncarnation != 0 && !_reported.Contains(KeyOf(check.Device, check.By)))
                     AddCheck(check.Device, check.By, !check.Works);
                 break;
@@ -62,6 +62,7 @@ internal sealed class FencingRecorder(ChangeHistory history)
         }
     }
 
+    /// <summary>Records the attempts in the replicated history that this node has not recorded already.</summary>
     public void OnWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.NewIn(written))

@@ -22,6 +22,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     public void Ask(int component, AgentCall call)
     {
+        // A monitor is expected to confirm the resource's last known state, and any other action to succeed.
         var expected = call.Action != AgentAction.Monitor ? AgentVerdict.Success : StateOf(call.Definition.Id) switch
         {
             ResourceState.Started => AgentVerdict.Success,
@@ -41,9 +42,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         var id = call.Definition.Id;
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
         var isOk = AgentVerdict.Exited(reply, expected) || (isProbe && AgentVerdict.IsRunning(reply));
-        var result = isOk && !isProbe ? $"{call.Action.Word()} succeeded"
-            : isOk || AgentVerdict.Exited(reply, AgentVerdict.Success) ? "monitor found it running"
-            : AgentVerdict.Describe(call.Action, reply);
+        var result = DescribeResult(call.Action, reply, isOk, isProbe);
         history.Add(new(
             ChangeKind.OperationEnded, history.Self, id, isOk ? "ok" : "failed", $"{id} on {history.Self}: {result}",
             Operation: new OperationResult(
@@ -72,6 +71,13 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     {
         foreach (var id in _monitors.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
             _monitors.Remove(id);
+    }
+
+    private static string DescribeResult(AgentAction action, AgentReply reply, bool isOk, bool isProbe)
+    {
+        if (isOk && !isProbe) return $"{action.Word()} succeeded";
+        if (isOk || AgentVerdict.Exited(reply, AgentVerdict.Success)) return "monitor found it running";
+        return AgentVerdict.Describe(action, reply);
     }
 
     private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);

@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Monitoring;
 
-/// <summary>Records how this node reaches each peer: as a whole, and on each of several networks.</summary>
+/// <summary>Records changes in the link to each peer: its overall state, and its state on each network.</summary>
 internal sealed class LinkRecorder(ChangeHistory history)
 {
     private const string Up = "up", Lossy = "lossy", Suspect = "suspect", Down = "down";
@@ -33,9 +33,12 @@ internal sealed class LinkRecorder(ChangeHistory history)
             var silenceMilliseconds = peer.Silence.Ticks / TimeSpan.TicksPerMillisecond;
             history.Add(new(kind, peer.Node, Subject: "", state, text, Count: silenceMilliseconds));
         }
+
         foreach (var each in peer.Networks)
         {
-            var now = each.Condition == NetworkCondition.Down ? Down : each.Complaint is null ? Up : Lossy;
+            var now = Down;
+            if (each.Condition != NetworkCondition.Down) now = each.Complaint is null ? Up : Lossy;
+
             // The previous incarnation may have reported the network as down. An empty initial state differs from every
             // real state, so the first state is then always recorded.
             var initial = history.PreviousIncarnation != 0 && peer.Condition == PeerCondition.Alive ? "" : Up;

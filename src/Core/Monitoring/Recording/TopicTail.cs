@@ -40,6 +40,7 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
             events.Add(written[i]);
         }
 
+        // Events are numbered consecutively, so some were missed if the number has grown by more than were found.
         var hasGap = last - _last > (ulong)(events?.Count ?? 0);
         if (WasCurrent && hasGap)
             history.Add(new(

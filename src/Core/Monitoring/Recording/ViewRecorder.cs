@@ -36,6 +36,8 @@ internal sealed class ViewRecorder(ChangeHistory history)
     {
         var view = decided.View;
         if (view.Id.Epoch == 0) return; // A remote node that has yet to attach.
+
+        // While the decision is pending, the previous quorum state stays in force.
         var isQuorate = decided.IsPending ? history.Standing.IsQuorate : decided.Quorate;
         history.Standing = new Standing(view.Id.Packed, isQuorate);
         if (view.Id != _view?.Id) OnInstalled(view.WithRemotes());
@@ -50,6 +52,7 @@ internal sealed class ViewRecorder(ChangeHistory history)
         }
     }
 
+    /// <summary>Records the lack of quorum if this incarnation has not had any within the timeout.</summary>
     public void CheckFirstQuorum(Instant now)
     {
         if (!_hasReportedQuorum && now - Began >= FirstQuorumTimeout) AddQuorum(scope: "", has: false);
@@ -63,6 +66,7 @@ internal sealed class ViewRecorder(ChangeHistory history)
             $"{history.Self} has {(has ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
     }
 
+    /// <summary>Records a new view, and then the members that it has lost and gained.</summary>
     private void OnInstalled(View view)
     {
         string[] names = [.. view.Members.Select(member => history.Configuration.NameOf(member.Node))];

@@ -11,6 +11,10 @@ namespace Ocf.Monitoring;
 internal sealed class InventoryReader(
     ChangeRecorder recorder, Func<LatencySummary> syncLatency, Func<ComponentKind, bool> isBuiltIn)
 {
+    /// <summary>
+    /// Returns the answer in parts: the inventory, the preferences, and then the actions in chunks. The actions are
+    /// omitted if the client already has their current version, <paramref name="known"/>.
+    /// </summary>
     public IReadOnlyList<InventoryPart> Read(Stack stack, Instant now, ActionsVersion? known)
     {
         var cluster = stack.Context.Configuration;

@@ -119,11 +119,14 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
         var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.Last) : 0;
         var watcher = new Watcher(request) { After = after };
+
+        // A client beyond the limit gets the history once, and then its call ends.
         var isFull = _watchers.Count == MaxWatchers;
         if (!isFull) _watchers.Add(watcher);
         Send(watcher, ends: isFull, effects);
     }
 
+    /// <summary>Sends a client all changes that it lacks, or an empty batch as a heartbeat if there are none.</summary>
     private void Send(Watcher watcher, bool ends, Effects effects)
     {
         Invariant.That(_recorder is not null);

@@ -113,6 +113,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
             var box = _out[peer.Index];
             // Drop the message: a peer that is not in contact is in no view that matters.
             if (!_reachable.Contains(peer) || box.Peer == 0) continue;
+
+            // The sender of such a message repeats it anyway, so one unsent copy is enough.
             if (outgoing.Message.Channel == Channel.Repeated && box.HasYetToSend(outgoing.Message)) continue;
             if (box.Waiting.Count >= MaxQueued)
             {
@@ -225,6 +227,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         return new TimeSpan(timing.Join.Ticks << attempt);
     }
 
+    /// <summary>Grows an array that is indexed by node to cover the members, and fills its empty slots.</summary>
     private static T[] Filled<T>(T[] boxes, NodeSet members)
         where T : class, new()
     {

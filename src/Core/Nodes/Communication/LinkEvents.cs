@@ -6,6 +6,7 @@ namespace Ocf.Nodes;
 /// One message of an ordered stream. <paramref name="To"/> is the incarnation of the receiver that it is meant for:
 /// what was sent to a node before it crashed must not reach the one that booted after.
 /// </summary>
+/// <param name="From">The incarnation of the sender.</param>
 /// <param name="Stream">
 /// Grows whenever the sender resets its stream to the receiver, so that an old stream cannot continue.
 /// </param>
@@ -16,7 +17,10 @@ public sealed partial record Data(ulong From, ulong To, ulong Stream, ulong Sequ
     public bool IsWellFormed() => Payload.Channel != Channel.Datagram;
 }
 
-/// <summary>Everything of that stream up to and including <paramref name="Sequence"/> has arrived.</summary>
+/// <summary>
+/// Confirms that all messages of a stream up to and including <paramref name="Sequence"/> have arrived.
+/// <paramref name="From"/> and <paramref name="To"/> are the incarnations of this message's sender and receiver.
+/// </summary>
 [Wire(2, 1)]
 public sealed partial record Acknowledge(ulong From, ulong To, ulong Stream, ulong Sequence) : Message;
 

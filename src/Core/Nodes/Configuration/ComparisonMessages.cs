@@ -9,8 +9,9 @@ namespace Ocf.Nodes;
 [Wire(8, 0)]
 public sealed partial record SettingsWanted([Max(int.MaxValue)] int First) : Message;
 
-/// <summary>A page of the sender's <see cref="SettingList"/>.</summary>
+/// <summary>The answer to <see cref="SettingsWanted"/>: a page of the sender's <see cref="SettingList"/>.</summary>
 /// <param name="Revision">See <see cref="ClusterConfiguration.Revision"/>.</param>
+/// <param name="First">The index of the page's first setting.</param>
 /// <param name="Total">How many settings the sender has.</param>
 [Wire(8, 1)]
 public sealed partial record SettingsTold(
@@ -24,18 +25,18 @@ public sealed partial record SettingsTold(
 }
 
 /// <summary>
-/// Another node runs another configuration, or a release of the program that does not fit this one. Sent when that is
-/// noticed, and again when the difference is known.
+/// Another node runs a different configuration, or an incompatible release of the program. The event is raised when
+/// that is noticed, and again when the difference is known.
 /// </summary>
 /// <param name="IsKeptOut">
-/// The difference is in settings that all nodes must agree on, so the two nodes do not work together.
+/// Whether the difference is in settings that all nodes must agree on, so that the two nodes do not work together.
 /// </param>
 /// <param name="Difference">The first difference, in words; empty while it is not known.</param>
-/// <param name="IsRelease">It is the release that differs.</param>
+/// <param name="IsRelease">Whether the release differs, rather than the configuration.</param>
 public sealed record ConfigurationDiffers(NodeId Node, bool IsKeptOut, string Difference, bool IsRelease = false)
     : Event
 {
-    /// <summary>For the log and the status.</summary>
+    /// <summary>Returns a description of the difference for the log and the status.</summary>
     public string Describe(ClusterConfiguration cluster)
     {
         var text = $"{cluster.NameOf(Node)} runs another {(IsRelease ? "release of this program" : "configuration")}";

@@ -173,6 +173,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
                 _comparisons[node.Index] = null;
     }
 
+    /// <summary>The progress of the comparison with one incarnation of a peer.</summary>
     /// <param name="Compared">The number of leading settings that are known to be equal on both nodes.</param>
     private sealed record Comparison(ulong Incarnation, int Compared, ConfigurationDiffers Result);
 }

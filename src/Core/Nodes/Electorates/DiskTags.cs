@@ -14,17 +14,21 @@ internal static class DiskTags
     /// <summary>Returns the tag for a device's identity; zero for a device that has not been read.</summary>
     public static ulong OfDevice(ulong device) => device == 0 ? 0 : device % Mask + 1;
 
+    /// <summary>Returns the tags that are packed in an identity.</summary>
     public static IEnumerable<ulong> In(ulong identity)
     {
         for (; identity != 0; identity >>= Bits) yield return identity & Mask;
     }
 
     /// <summary>Packs tags into one identity. Returns zero if there are too many.</summary>
-    public static ulong Join(IEnumerable<ulong> tags) =>
-        tags.Distinct().Order().ToArray() is { Length: <= QuorumDiskOptions.MaxDevices } sorted
-            ? sorted.Aggregate(0UL, (all, tag) => all << Bits | tag)
-            : 0;
+    public static ulong Join(IEnumerable<ulong> tags)
+    {
+        var sorted = tags.Distinct().Order().ToArray();
+        if (sorted.Length > QuorumDiskOptions.MaxDevices) return 0;
+        return sorted.Aggregate(0UL, (all, tag) => all << Bits | tag);
+    }
 
+    /// <summary>Whether the tags include more than half of those that are packed in the identity.</summary>
     public static bool AreMajority(IEnumerable<ulong> tags, ulong identity) =>
         2 * In(identity).Count(tags.Contains) > In(identity).Count();
 }

@@ -9,11 +9,12 @@ namespace Ocf.Nodes;
 /// automatic tie-breaker, and witness. A set that wins intersects every other set that does not lose. Members store and
 /// exchange the electorate, so their decisions do not depend on which cluster file each one has.
 /// </summary>
-/// <param name="Votes">By node index; empty if each voter has one.</param>
+/// <param name="Votes">The number of votes of each node, by node index; empty if each voter has one.</param>
 /// <param name="Zones">The nodes of each zone, the largest first.</param>
 /// <param name="PlugIn">The name of the <see cref="ITieBreaker"/>; empty for none.</param>
 /// <param name="TieBreaker">The node whose half wins a tie; empty without <c>auto-tie-breaker</c>.</param>
-/// <param name="Shrinks">The voters follow the members: <c>last-man-standing</c>.</param>
+/// <param name="Shrinks">Whether the voters shrink to the members, as with <c>last-man-standing</c>.</param>
+/// <param name="Witness">Which views an arbiter or a quorum disk decides.</param>
 /// <param name="Identity">The identity of the witness's store; zero until a witness is enrolled.</param>
 /// <param name="Address">
 /// The address of that witness. A view may need its vote when the cluster file already names another witness.
@@ -52,6 +53,8 @@ public sealed partial record Electorate(
     {
         var plain = PlainOf(cluster);
         var options = cluster.Quorum;
+
+        // Choose the tie-breaker among the voting members if possible, and otherwise among all configured nodes.
         var tieBreaker = options.AutoTieBreaker?.Among(members & plain.Voters, cluster)
             ?? options.AutoTieBreaker?.Among(cluster.MemberNodes, cluster);
         return plain with
@@ -60,12 +63,11 @@ public sealed partial record Electorate(
             PlugIn = PlugInOf(cluster)?.Name ?? "",
             TieBreaker = tieBreaker is { } node ? NodeSet.Of(node) : NodeSet.Empty,
             Shrinks = options.LastManStanding is not null,
-            Witness = options.Witness is null ? WitnessScope.None
-                : options.Device?.Algorithm == DeviceAlgorithm.Lms ? WitnessScope.All
-                : WitnessScope.Ties,
+            Witness = GetWitnessScope(cluster),
         };
     }
 
+    /// <summary>Returns the electorate with the cluster file's votes, and no rule but the majority.</summary>
     internal static Electorate PlainOf(ClusterConfiguration cluster)
     {
         var voters = cluster.MemberNodes.Where(node => cluster.Nodes[node.Index].Votes > 0);
@@ -84,16 +86,19 @@ public sealed partial record Electorate(
         return votes;
     }
 
-    /// <summary>1 for a strict majority, 0 for a tie, and -1 for a minority.</summary>
-    internal int Weigh(NodeSet nodes) =>
-        !nodes.Overlaps(Voters) ? -1
-        : Zones.Count == 0 ? Math.Sign(2 * VotesOf(nodes) - VotesOf(Voters))
-        : ZoneTree.Weigh(Zones, Voters, nodes, VotesOf);
+    /// <summary>Returns 1 if the nodes are a strict majority, 0 for a tie, and -1 for a minority.</summary>
+    internal int Weigh(NodeSet nodes)
+    {
+        if (!nodes.Overlaps(Voters)) return -1;
+        if (Zones.Count == 0) return Math.Sign(2 * VotesOf(nodes) - VotesOf(Voters));
+        return ZoneTree.Weigh(Zones, Voters, nodes, VotesOf);
+    }
 
     /// <summary>Runs the chain of rules for a set of nodes.</summary>
     /// <param name="cluster">Supplies the plug-in. A node that lacks it wins no tie.</param>
     internal Ruling Decide(NodeSet nodes, ClusterConfiguration cluster)
     {
+        // An enrolled witness with the scope All decides whenever some voters are absent, even against a majority.
         var lacksSomeVoters = nodes.Overlaps(Voters) && !nodes.Contains(Voters);
         if (Witness == WitnessScope.All && Identity != 0 && lacksSomeVoters)
             return new Ruling(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
@@ -153,6 +158,13 @@ public sealed partial record Electorate(
         return next.Decide(heirs, cluster).Outcome == QuorumOutcome.Won ? next : null;
     }
 
+    private static WitnessScope GetWitnessScope(ClusterConfiguration cluster)
+    {
+        var options = cluster.Quorum;
+        if (options.Witness is null) return WitnessScope.None;
+        return options.Device?.Algorithm == DeviceAlgorithm.Lms ? WitnessScope.All : WitnessScope.Ties;
+    }
+
     private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
         cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);
 
@@ -169,7 +181,10 @@ public sealed partial record Electorate(
 /// <summary>Which views an arbiter or a quorum disk decides.</summary>
 public enum WitnessScope
 {
+    /// <summary>There is no witness.</summary>
     None,
+
+    /// <summary>Views with exactly half of the votes, if no earlier rule breaks the tie.</summary>
     Ties,
 
     /// <summary>Every view that lacks a voter.</summary>

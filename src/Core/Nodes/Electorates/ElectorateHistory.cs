@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>An attempt to put an electorate in force.</summary>
-/// <param name="View">The quorate view that made it, as one number.</param>
-/// <param name="Number">Counts the attempts of that view.</param>
+/// <param name="View">The quorate view that made the attempt, as one number.</param>
+/// <param name="Number">The sequence number of the attempt within that view.</param>
 [Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateAttempt(ulong View, uint Number, Electorate Electorate)
 {
@@ -25,6 +25,7 @@ public sealed partial record ElectorateHistory(
 {
     internal const int MaxAttempts = 4;
 
+    /// <summary>The history of a node that has stored no electorate: one placeholder without rules.</summary>
     internal static ElectorateHistory Initial { get; } = new(
         [new(View: 0, Number: 0, new(NodeSet.Empty, Votes: [], Zones: []))], NodeSet.Empty);
 

@@ -3,9 +3,9 @@ namespace Ocf.Nodes;
 /// <summary>The result of the quorum chain for a set of nodes, and the rule that ended the chain.</summary>
 /// <remarks>
 /// This folder holds the values from which quorum is decided. An <c>Electorate</c> has the voters and the rules, and
-/// gives a <c>Ruling</c> for a set of nodes. <c>ElectorateHistory</c> lists the electorates under which a view must
-/// win, and <c>ViewElectorates</c> combines the members' reports. <c>DiskTags</c> and <c>WitnessAddress</c> encode the
-/// witness.
+/// gives a <see cref="Ruling"/> for a set of nodes. <c>ElectorateHistory</c> lists the electorates under which a view
+/// must win, and <c>ViewElectorates</c> combines the members' reports. <c>DiskTags</c> and <c>WitnessAddress</c> encode
+/// the witness.
 /// </remarks>
 internal readonly record struct Ruling(QuorumOutcome Outcome, DecidingRule Rule)
 {

@@ -19,14 +19,15 @@ public sealed partial record ElectorateReport(ElectorateHistory History, ulong K
 /// <param name="Known">The newest view in which a member has caught up, as one number.</param>
 /// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
 /// <param name="Inherits">
-/// The view directly follows a quorate view and has all its members, so it needs no witness.
+/// Whether the view directly follows a quorate view and has all its members, so that it needs no witness.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ViewElectorates(
     ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
 {
+    /// <summary>Combines the reports of a view's members.</summary>
     /// <param name="votes">The configuration whose nodes and votes the members have promised.</param>
-    /// <param name="reportOf">Null for a member that neither has nor wants an electorate.</param>
+    /// <param name="reportOf">Returns a member's report; null if it neither has nor wants an electorate.</param>
     internal static ViewElectorates Of(
         NodeSet members, ClusterConfiguration votes, Func<NodeId, ElectorateReport?> reportOf, bool inherits)
     {
@@ -48,6 +49,8 @@ public sealed partial record ViewElectorates(
         history = new ElectorateHistory(
             [.. history.Attempts.Select(each => each.Electorate.IsPlain ? each with { Electorate = plain } : each)],
             history.HasPlain ? NodeSet.Empty : history.Informed | informed);
+
+        // The view has a target only if all members want the same electorate.
         var wanted = members.Select(node => reportOf(node)?.Wanted ?? plain);
         var target = wanted.All(each => each == wanted[0]) ? wanted[0].Succeeding(history.Newest, members) : null;
         return new ViewElectorates(history, target, votes.MemberNodes, known, keepers, inherits);

@@ -15,7 +15,10 @@ internal static class WitnessAddress
     private const string Arbiter = "arbiter";
     private const string Disks = "disks";
 
-    /// <summary>Empty without a witness, and if the text would be too long.</summary>
+    /// <summary>
+    /// Returns the address as lines of text, of which the first names the kind of witness. Returns an empty string if
+    /// there is no witness, or if the text would be too long.
+    /// </summary>
     public static string Of(WitnessOptions? witness)
     {
         string[] lines = witness switch
@@ -29,7 +32,7 @@ internal static class WitnessAddress
         return Encoding.UTF8.GetByteCount(text) <= MaxBytes ? text : "";
     }
 
-    /// <summary>Null if the text names no witness.</summary>
+    /// <summary>Parses the text that <see cref="Of"/> returns. Returns null if it names no witness.</summary>
     public static WitnessOptions? Parse(string address) => address.Split('\n') switch
     {
         [Arbiter, var host, var port, var key] when ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)

@@ -15,7 +15,7 @@ namespace Ocf.Nodes;
 /// them, because a change of the fencing configuration reaches the nodes at different moments.
 /// <para>
 /// This folder limits how long clients may hold something on a node that has lost the cluster. <c>ClientLease</c>
-/// renews the node's lease, and other components ask <c>Tenure</c> what follows from leases and fencing.
+/// renews the node's lease, and other components ask <see cref="Tenure"/> what follows from leases and fencing.
 /// </para>
 /// </remarks>
 internal sealed class ClientLease(NodeId self, ClusterConfiguration configuration) : IComponent
@@ -36,6 +36,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     // The last view in which a majority has renewed the lease.
     private ViewId _confirmedIn;
+
+    // Whether the current configuration needs leases.
     private bool _isNeeded = IsNeededIn(configuration);
 
     // The lease stays in use after it is no longer needed, until a majority waits for fencing instead.
@@ -201,6 +203,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         }
     }
 
+    /// <summary>
+    /// Asks the members to renew this node's lease, and reports to them which absent nodes' promises have run out.
+    /// Stops using leases once they are not needed and a write quorum waits for fencing instead.
+    /// </summary>
     private void Request(Instant now, Effects effects)
     {
         if (!_isInUse || _decided is not { Quorate: true, View: var view }) return;
@@ -246,6 +252,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         return backers == view.Nodes || _authority.IsMajority(backers);
     }
 
+    /// <summary>Grants a member's last request for a lease, if it was made in the current view.</summary>
     private void Grant(Instant now, NodeId to, Effects effects)
     {
         if (_peers[to.Index].Request is not { } wanted || wanted.View != _decided?.View.Id) return;
@@ -263,6 +270,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Promise(Instant now, NodeId to, TimeSpan length)
     {
         var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
+
+        // The negated comparison is also true if there is no earlier promise.
         if (!(_peers[to.Index].PromisedUntil > until)) _peers[to.Index].PromisedUntil = until;
     }
 
@@ -294,6 +303,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         effects.Raise(_lease);
     }
 
+    /// <summary>Announces the absent nodes whose leases a write quorum has newly reported as expired.</summary>
     private void ReportExpired(View view, Effects effects)
     {
         var before = _expired;

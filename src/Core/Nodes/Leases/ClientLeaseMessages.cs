@@ -39,6 +39,8 @@ internal sealed record ClientLeaseWaived : Event;
 /// <summary>These nodes outside the view have no lease any more.</summary>
 internal sealed record PeerLeasesExpired(ViewId View, NodeSet Nodes) : Event;
 
+/// <summary>The periodic timer for requesting a renewal of this node's lease.</summary>
 internal sealed record LeaseRenewalDue : Alarm;
 
+/// <summary>The timer for the moment at which this node's lease expires unless it has been renewed.</summary>
 internal sealed record LeaseEndDue : Alarm;

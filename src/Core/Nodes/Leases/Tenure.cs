@@ -50,6 +50,7 @@ internal sealed class Tenure(ComponentContext context)
         return isFencedIfRequired && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
 
+    /// <summary>Updates the state from an input, and returns how that affects what this node's clients hold.</summary>
     public TenureChange Handle(in Input input)
     {
         // After the process was frozen, other inputs can arrive before the lease timer fires.

@@ -32,8 +32,16 @@ internal struct BeatHistory
     public static BeatHistory Bad => default;
 
     /// <summary>How many of the peer's last twenty heartbeats were lost or late.</summary>
-    public readonly int Missed =>
-        KeptBeats - BitOperations.PopCount(_came & Kept) - 2 * BitOperations.PopCount(_came & Kept << 1);
+    public readonly int Missed
+    {
+        get
+        {
+            // A counter's low bit stands for one heartbeat, and its high bit for two.
+            var lowBitsSet = BitOperations.PopCount(_came & Kept);
+            var highBitsSet = BitOperations.PopCount(_came & (Kept << 1));
+            return KeptBeats - lowBitsSet - 2 * highBitsSet;
+        }
+    }
 
     /// <summary>
     /// Counts a heartbeat. Returns false if it is stale, because one of a later round has already arrived. The peer
@@ -60,7 +68,8 @@ internal struct BeatHistory
     /// </summary>
     public void ForgetSilence()
     {
-        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each.
+        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each. Clearing the lowest bit
+        // of the shift rounds it down to whole counters.
         var silent = Math.Min(BitOperations.TrailingZeroCount(_came) & ~1, 2 * (KeptBeats + 1));
         _came = (_came >> silent) | (AllCame << (2 * (KeptBeats + 1) - silent));
     }

@@ -23,6 +23,7 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         {
             var slow = NodeSet.Empty;
             foreach (var node in Hears + Self)
+                // A heartbeat's Doubts include its own sender if that node's disk is slow.
                 if (Said[node.Index].Doubts.Contains(node))
                     slow += node;
             return slow;
@@ -54,7 +55,7 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
 
     /// <summary>Returns the peers that have a lossy link with a node, whichever end has noticed the losses.</summary>
     /// <param name="peers">The nodes whose links count.</param>
-    /// <param name="witnesses">The peers whose own reports of losses count.</param>
+    /// <param name="witnesses">The peers whose own reports of losses count (unrelated to quorum witnesses).</param>
     public NodeSet BadLinksOf(NodeId node, NodeSet peers, NodeSet witnesses)
     {
         Invariant.That(peers.Contains(witnesses));
@@ -65,7 +66,10 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return ends - node;
     }
 
-    /// <summary>Returns the witnesses that hear none of the given nodes, according to their last heartbeats.</summary>
+    /// <summary>
+    /// Returns the peers among <paramref name="witnesses"/> that hear none of the given nodes, according to their last
+    /// heartbeats.
+    /// </summary>
     public NodeSet DeafTo(NodeSet nodes, NodeSet witnesses)
     {
         Invariant.That(witnesses.IndexLimit <= Said.Length);
@@ -75,7 +79,9 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return witnesses;
     }
 
-    /// <summary>The peers whose link with a node loses large packets, in either direction.</summary>
+    /// <summary>
+    /// Returns the peers whose link with a node is narrow, which means that it loses large packets in either direction.
+    /// </summary>
     public NodeSet NarrowLinksOf(NodeId node, NodeSet peers)
     {
         var ends = Said[node.Index].Narrow & peers;

@@ -32,6 +32,7 @@ internal sealed class DiskWatch(TimingOptions timing)
         Invariant.That(_askedAt is not { } asked || asked <= now);
         if (_askedAt is { } askedAt)
         {
+            // The last write is still pending. If it hangs for too long, the disk is slow without waiting for its end.
             IsSlow |= now - askedAt > SlowToDoubt * timing.Token;
             return false;
         }
@@ -48,6 +49,8 @@ internal sealed class DiskWatch(TimingOptions timing)
         Invariant.That(_askedAt is not null);
         var took = now - (_askedAt ?? now);
         _askedAt = null;
+
+        // A write is slow above two heartbeat intervals, and fast within one. In between it resets both counts.
         _slow = took > 2 * timing.Heartbeat ? _slow + 1 : 0;
         _quick = took <= timing.Heartbeat ? _quick + 1 : 0;
         if (_slow >= SlowToDoubt) IsSlow = true;

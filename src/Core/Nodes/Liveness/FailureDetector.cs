@@ -39,6 +39,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         }
     }
 
+    /// <summary>Whether this node's network interface has a carrier signal.</summary>
     public bool HasCarrier { get; set; } = true;
 
     /// <inheritdoc cref="TimingOptions.DetectsFast"/>
@@ -46,6 +47,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     public ProcessorWatch Processor { get; } = new(timing);
 
+    /// <summary>The shortest timeout that any peer can have: 1.25 heartbeat intervals.</summary>
     private TimeSpan Shortest => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
@@ -86,6 +88,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         return true;
     }
 
+    /// <summary>Records a keep-alive message from a peer that counts as heard.</summary>
     public void Receive(Instant now, NodeId from, KeepAlive sign)
     {
         if (!Hears.Contains(from) || this[from].Incarnation != sign.Incarnation) return;
@@ -102,6 +105,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     public NodeSet FindToAsk(Instant now)
     {
         var peers = NodeSet.Empty;
+
+        // A heartbeat counts as missed once it is an eighth of an interval overdue.
         foreach (var peer in detectors is null ? NodeSet.Empty : Hears)
             if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && DefaultLimitOf(peer) < Pace.Token)
                 peers += peer;
@@ -127,13 +132,17 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
             return;
         }
 
+        // Without a verdict (null), a link keeps its previous state.
         foreach (var peer in others)
             if (this[peer].IsBad(now, Pace.Token) is { } isBad)
                 Lossy = isBad ? Lossy + peer : Lossy - peer;
         Invariant.That(others.Contains(Lossy));
     }
 
-    /// <summary>The peers that count as heard, and have been silent for too long.</summary>
+    /// <summary>
+    /// Returns the peers that count as heard, but have been silent for too long. Also updates <see cref="Suspects"/>,
+    /// and drops the returning peers that have fallen silent again.
+    /// </summary>
     public NodeSet FindSilent(Instant now)
     {
         Invariant.That(others.Contains(Hears) && !Hears.Overlaps(Returning));

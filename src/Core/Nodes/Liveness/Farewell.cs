@@ -10,6 +10,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Farewell(TimingOptions timing)
 {
+    // The peers that may not have received the goodbye yet.
     private NodeSet _unaware;
     private Instant _until;
     private bool _hasEnded;

@@ -36,6 +36,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         return _changingUntil;
     }
 
+    /// <summary>Tolerates differences for at least as long as a node may need to apply a change.</summary>
     public void TolerateDifferences(Instant now)
     {
         Invariant.That(timing.Token > TimeSpan.Zero);
@@ -50,6 +51,8 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     public bool IsFit(Instant now, NodeId from, Heartbeat heartbeat, Heartbeat last, int level, Effects effects)
     {
         Invariant.That(Speaks.Contains(level));
+
+        // An incarnation has been compatible before if the last compatible heartbeat is one of its own.
         var wasFit = last.Incarnation == heartbeat.Incarnation;
         if (wasFit && heartbeat.Configuration != last.Configuration)
         {

@@ -13,7 +13,7 @@ namespace Ocf.Nodes;
 /// <remarks>
 /// This folder finds out which nodes hear each other. <c>HeartbeatLiveness</c> exchanges the heartbeats,
 /// <c>FailureDetector</c> judges each peer, and <c>Connectivity</c> is the result that membership reads.
-/// <c>Fitness</c>, <c>HistoryFilter</c> and <c>IncarnationFilter</c> reject peers that must not join.
+/// <see cref="Fitness"/>, <c>HistoryFilter</c> and <c>IncarnationFilter</c> reject peers that must not join.
 /// <c>NetworkWatch</c>, <c>SizeProbes</c>, <c>DiskWatch</c> and <c>ProcessorWatch</c> detect partial faults.
 /// </remarks>
 /// <param name="configuration">The hash of this node's <see cref="SettingList"/>.</param>
@@ -58,7 +58,10 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers that this node hears at present.</summary>
     public NodeSet Hears => _peers.Hears;
 
-    /// <summary>The peers whose heartbeats are often lost or late, plus this node if its disk is slow.</summary>
+    /// <summary>
+    /// The peers whose heartbeats are often lost or late or whose links lose large packets, plus this node if its disk
+    /// is slow.
+    /// </summary>
     public NodeSet Doubts { get; private set; }
 
     public IEnumerable<string> Warnings => this.Texts();
@@ -189,6 +192,7 @@ public sealed class HeartbeatLiveness(
         foreach (var peer in Hears) OnHint(now, peer, effects);
     }
 
+    /// <summary>Handles the events about which incarnations and which cluster history this node accepts.</summary>
     private void OnIdentity(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -418,6 +422,7 @@ public sealed class HeartbeatLiveness(
             KeepAlives.Arm(_peers.Pace.Heartbeat, effects);
     }
 
+    /// <summary>Sends a heartbeat to all peers. It is rebuilt only if its content has changed.</summary>
     private void Beat(Instant now, Effects effects)
     {
         if (_farewell.HasBegun) return;
