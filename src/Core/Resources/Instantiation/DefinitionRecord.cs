@@ -2,10 +2,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>All that a node needs to find and stop an instance after the configuration has changed.</summary>
+/// <summary>
+/// The stored definition of a resource: all that a node needs to find and stop an instance after the configuration has
+/// changed. <see cref="DefinitionStore"/> writes and restores it.
+/// </summary>
 /// <param name="Slot">The record's key in the store.</param>
-/// <param name="Parameters">The agent's parameters, each as <c>name=value</c>. The limits have the same form.</param>
-/// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
+/// <param name="Parameters">The agent's parameters, each as <c>name=value</c>. <c>Limits</c> has the same form.</param>
+/// <param name="InClone">The clone settings; null if the resource is not a clone instance.</param>
+/// <param name="IsManaged">If false, deleting the resource leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
 /// <param name="Successor">
 /// For an orphan (a deleted resource that may still run): the id of the resource that has replaced it; empty for none.
@@ -74,6 +78,7 @@ internal sealed partial record DefinitionRecord(
 internal readonly partial record struct StoredClone(
     int Max, int PromotedMax, bool Notifies, int NodeMax, int PromotedNodeMax, int Number, bool IsBundle)
 {
+    /// <summary>Returns the resource's clone settings; null if it is not cloned.</summary>
     public static StoredClone? Of(Resource resource) => resource switch
     {
         { CloneOptions: { } clone } => new(
@@ -90,6 +95,7 @@ internal readonly partial record struct StoredClone(
         _ => null,
     };
 
+    /// <summary>Returns a copy of the resource with these clone settings.</summary>
     public Resource ApplyTo(Resource resource)
     {
         if (NodeMax == 0)
@@ -112,6 +118,9 @@ internal readonly partial record struct StoredClone(
     }
 }
 
-/// <summary>The boot of the machine in which instances may have been started with the stored definitions.</summary>
+/// <summary>
+/// Identifies the machine boot to which the stored definitions belong. After a reboot they describe no running
+/// instance.
+/// </summary>
 [Wire(6, 34), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionBootRecord([Max(200)] string Boot) : Record;

@@ -11,8 +11,8 @@ namespace Ocf.Resources;
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
 /// <param name="Users">
-/// A bit mask over <c>Dependents</c>. It marks those that need this resource, because a chain of groups and mandatory
-/// orders leads from it to them.
+/// A bit mask over <c>Dependents</c>. It marks the "users": the dependents that cannot run without this resource,
+/// because a chain of groups and mandatory orders leads from it to them.
 /// </param>
 /// <param name="PromotedUsers">
 /// The same kind of mask, for the dependents that need this resource only in their promoted role.
@@ -48,7 +48,9 @@ internal sealed partial record Dependencies(
             [.. ids.Select(id => renamed.GetValueOrDefault(id, id)).Concat(ids.Where(renamed.ContainsKey)).Take(Max)];
     }
 
-    /// <summary>The roles that must end before this resource stops, as far as that configuration has them.</summary>
+    /// <summary>
+    /// Returns the roles that must end before this resource stops, omitting resources that the configuration lacks.
+    /// </summary>
     public IEnumerable<ResourceRole> UsersIn(ClusterConfiguration configuration)
     {
         foreach (var (place, id) in Dependents.Index())
@@ -62,6 +64,7 @@ internal sealed partial record Dependencies(
     private static Dependencies[] Find(ClusterConfiguration configuration)
     {
         var edges = StopOrder.Of(configuration).Edges;
+        // By resource: the resources that stop directly after it, and those that stop directly before it.
         var before = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
         var after = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
         // The resources that an order names as one of several, any of which will do.
@@ -93,9 +96,15 @@ internal sealed partial record Dependencies(
         {
             var chain = new List<StopStep> { new(resource.Index) };
             for (var i = 0; i < chain.Count; i++)
+            {
                 foreach (var edge in users[chain[i].Resource].TakeWhile(_ => chain.Count <= 2 * Max))
-                    if ((edge.Then.IsDemotion || !chain[i].IsDemotion) && !chain.Contains(edge.First))
-                        chain.Add(edge.First);
+                {
+                    // A demotion affects only the users of the promoted role. A stop affects all users.
+                    var isAffected = edge.Then.IsDemotion || !chain[i].IsDemotion;
+                    if (isAffected && !chain.Contains(edge.First)) chain.Add(edge.First);
+                }
+            }
+
             return chain;
         }
 

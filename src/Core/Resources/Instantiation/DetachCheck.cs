@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Finds out whether a leaving node has to detach (paper 4.4.1): something still runs on it, and all of that is
-/// unmanaged or under maintenance.
+/// Decides whether a leaving node has to detach, that is, end its daemon and leave its resources running (paper 4.4.1).
+/// It has to if something still runs on it, and all of that is unmanaged or under maintenance.
 /// </summary>
 internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, StandAlone alone)
 {

@@ -68,7 +68,7 @@ public sealed class Executor : IInstantiation, IDescribed
     /// <summary>If no probe ends for so long, <see cref="ProbesAtOnce"/> more begin.</summary>
     internal static readonly TimeSpan ProbeStall = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a node waits before it tries a failed stop, or a probe that it could not run, again.</summary>
+    /// <summary>The delay before a node retries a failed stop, or a probe that it could not run.</summary>
     public static readonly TimeSpan TryAgainPause = TimeSpan.FromSeconds(5);
 
     private readonly LocalResources _resources;
@@ -80,6 +80,8 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly StandAlone _alone;
     private readonly DetachCheck _detach;
     private readonly OwnStops _stops;
+
+    // When this node learned that its watchdog had reset it (ReturnedFromReset); null if it was not reset.
     private Instant? _returnedAt;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
@@ -107,6 +109,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
 
+    /// <summary>Makes the executor raise <see cref="InstanceChanged"/> at each state change, for an observer.</summary>
     internal void ReportInstanceChanges() => _resources.IsObserved = true;
 
     public void Describe(StateText state)

@@ -6,7 +6,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The <c>failure-timeout</c> of a resource's last failure. The timer is stale if the resource has failed again.
+/// The timer for the <c>failure-timeout</c> of a resource's last failure. <c>Resource</c> is the resource's local
+/// number. <c>Failure</c> is the version of its failure state, which makes the timer stale if it has failed again.
 /// </summary>
 public sealed record FailureExpired(int Resource, long Failure) : Alarm;
 
@@ -70,7 +71,8 @@ public sealed record CareChanged(IReadOnlyList<bool> IsManaged, bool IsUnderMain
 }
 
 /// <summary>
-/// Sent by the executor: the failures of a resource on this node, and the recovery that they require until a cleanup.
+/// Sent by the executor: the failures of a resource on this node. <c>Demands</c> is the recovery that they require
+/// until a cleanup, and <c>Failed</c> is the action that failed last, if any.
 /// </summary>
 public sealed record FailuresChanged(
     string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event
@@ -124,7 +126,9 @@ internal sealed record InstanceChanged(string Resource, ResourceState State, int
 /// </summary>
 internal sealed record DefinitionsStored : Event;
 
-/// <summary>This node begins to leave, because another's leave ends the quorum that feeds its watchdog.</summary>
+/// <summary>
+/// This node begins to leave, because another node's departure ends the quorum without which its watchdog resets it.
+/// </summary>
 internal sealed record LeavingWithQuorum : Event;
 
 /// <summary>

@@ -23,6 +23,7 @@ public sealed partial record RunAction(
     [Since(2)] NodeId? Peer = null,
     [Since(FeatureLevel.ChangesInView)] ulong Settings = 0) : Message
 {
+    /// <summary>The number of low bits of the fencing token that hold the action id.</summary>
     private const int ActionBits = 24;
 
     public override Channel Channel => Channel.Repeated;
@@ -86,7 +87,7 @@ public sealed partial record NodeReport(
     [Since(2)] ulong Settings = 0,
     [Since(FeatureLevel.Definitions), Max(int.MaxValue)] int Orphans = 0) : Message
 {
-    /// <summary>As many as fit a datagram, however long their reasons are.</summary>
+    /// <summary>The number of statuses that fit into one datagram, even with reasons of maximum length.</summary>
     public const int MaxStatuses = 120;
 
     public const int MaxResources = 1 << 20;
@@ -118,7 +119,7 @@ internal interface IResourceRequest
     ulong Number { get; }
 }
 
-/// <summary>An operator wants a resource to be stopped and started again, wherever it runs.</summary>
+/// <summary>An operator's request to stop a resource and start it again, wherever it runs.</summary>
 [Wire(6, 3), Since(2)]
 public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
     : Message, IResourceRequest
@@ -126,7 +127,7 @@ public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] str
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The parameters of a resource have changed, and its agent can apply them while it runs.</summary>
+/// <summary>An operator's request that a resource's agent apply changed parameters while the resource runs.</summary>
 [Wire(6, 4), Since(2)]
 public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
     : Message, IResourceRequest
@@ -134,7 +135,7 @@ public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] stri
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>An operator's cleanup: forget the failures of a resource, and check again how it is.</summary>
+/// <summary>An operator's cleanup request: clears the failures of a resource, and probes it again.</summary>
 /// <param name="LooksAlways">Probe the resource even where it runs without failures.</param>
 [Wire(6, 2)]
 public sealed partial record ForgetFailures(

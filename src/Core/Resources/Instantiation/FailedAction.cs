@@ -11,7 +11,7 @@ public readonly partial record struct FailedAction(AgentAction Action, AgentOutc
 {
     internal static FailedAction Of(AgentAction action, AgentReply reply) => new(action, reply.Outcome, reply.ExitCode);
 
-    /// <summary>Formats the failure as a single word, for an attribute.</summary>
+    /// <summary>Formats the failure for a node attribute, as <c>action/outcome/code</c>, or "-" for none.</summary>
     internal static string WordOf(FailedAction? failed) => failed is var (action, outcome, code)
         ? string.Create(CultureInfo.InvariantCulture, $"{action}/{outcome}/{code}")
         : "-";

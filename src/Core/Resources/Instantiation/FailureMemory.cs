@@ -69,6 +69,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         }
     }
 
+    /// <summary>Writes the resource's failure attribute, or removes it if no failure is left.</summary>
     private void Keep(FailuresChanged changed, Effects effects)
     {
         var key = new AttributeName(AttributeName.Transient, self, Prefix + changed.Resource).Key;
@@ -89,8 +90,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     }
 
     /// <summary>
-    /// Formats the attribute's value. The digest and the time are part of the first word, which an earlier release
-    /// ignores on other nodes.
+    /// Formats the attribute's value as <c>BOOT@DIGEST@TIME COUNT BAN RECOVERY ACTION REASON</c>. The digest and the
+    /// time are part of the first word, which an earlier release ignores on other nodes.
     /// </summary>
     private string TextOf(FailuresChanged changed)
     {

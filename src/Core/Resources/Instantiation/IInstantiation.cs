@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The status that every component implementing the part <c>instantiation</c> provides for its node.</summary>
+/// <summary>
+/// The component that runs a node's resources (the part <c>instantiation</c>; by default <see cref="Executor"/>). It
+/// exposes each resource's status on that node, by the resource's index in the configuration.
+/// </summary>
 public interface IInstantiation : IComponent
 {
     ResourceState StateOf(int resource);
@@ -18,6 +21,6 @@ public interface IInstantiation : IComponent
     /// <summary>The time of the last failure, in seconds since 1970; zero if unknown.</summary>
     long FailedAt(int resource) => 0;
 
-    /// <summary>Whether the resource runs here, but not as it should.</summary>
+    /// <summary>Whether the resource runs here, but is reported as degraded.</summary>
     bool IsDegraded(int resource);
 }

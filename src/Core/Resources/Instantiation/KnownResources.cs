@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal abstract class KnownResources
 {
+    /// <summary>The most deleted resources that are remembered, in each of the tables below.</summary>
     private const int MaxReleased = 5000;
 
     // Resources that were deleted and left running. A new resource with the same id must find the old instance, or it
@@ -67,12 +68,12 @@ internal abstract class KnownResources
 
     public LocalResource? FindOrphan(string id) => _orphans.GetValueOrDefault(id);
 
-    /// <summary>Null if that resource has been deleted, and is gone.</summary>
+    /// <summary>Finds a resource by its stable number. Returns null if it has been deleted and is gone.</summary>
     public LocalResource? Numbered(int number) => _byNumber.GetValueOrDefault(number);
 
     public ResourceGroup GroupOf(int resource) => Configuration.Groups[_groupOf[resource]];
 
-    /// <summary>Whether the cluster may start, stop and reload it here.</summary>
+    /// <summary>Whether the cluster may start, stop and reload the resource on this node.</summary>
     public bool IsManaged(LocalResource resource) => !Care.IsUnderMaintenance && StopsWhenDeleted(resource);
 
     /// <summary>
@@ -125,7 +126,10 @@ internal abstract class KnownResources
         return FindCaller(call);
     }
 
-    /// <summary>Finds what an earlier incarnation may have left running, or was about to receive.</summary>
+    /// <summary>
+    /// Restores at startup which resources an earlier incarnation may have left running, or was about to receive by
+    /// live migration. Stored resources that are no longer configured become orphans.
+    /// </summary>
     public void Restore(Started started)
     {
         var records = _store.Restore(started).ToArray();
@@ -189,6 +193,7 @@ internal abstract class KnownResources
         if (!_store.IsOpen) _store.Replace(Records(), effects);
     }
 
+    /// <summary>Removes an orphan from the table. If it is left running, its definition is remembered.</summary>
     protected void Remove(LocalResource orphan, Effects effects)
     {
         Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
@@ -280,6 +285,7 @@ internal abstract class KnownResources
         if (_orphans.Count == 0) _deleted.Clear();
     }
 
+    /// <summary>Returns the configured resources that this node probes, except those with the given ids.</summary>
     private LocalResource[] CreatedBeside(IEnumerable<string> known) =>
         [.. _all.Where(each => !each.IsUnprobed).ExceptBy(known, each => each.Definition.Id)];
 
@@ -356,6 +362,10 @@ internal abstract class KnownResources
 
     private LocalResource? FindCaller(long call) => Array.Find(All, each => each.CallId == call);
 
+    /// <summary>
+    /// Installs the configuration and rebuilds the tables by resource index. The callback supplies the local resource
+    /// for a definition, its group, and whether this node skips probing it.
+    /// </summary>
     private void Arrange(ClusterConfiguration next, Func<Resource, ResourceGroup, bool, LocalResource> get)
     {
         var all = new LocalResource[next.Resources.Count];

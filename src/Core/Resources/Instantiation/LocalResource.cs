@@ -9,9 +9,9 @@ namespace Ocf.Resources;
 /// of which there is at most one.
 /// </summary>
 /// <remarks>
-/// <c>Definition</c> is what the configuration asks for, and <c>Applied</c> is what the instance runs with. While they
-/// differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until nothing is left of
-/// it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
+/// <see cref="Definition"/> is what the configuration asks for, and <see cref="Applied"/> is what the instance runs
+/// with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until
+/// nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
 /// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
 /// <param name="date">Returns the wall-clock time of the current step.</param>
@@ -75,7 +75,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         ? Applied with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
         : Applied;
 
-    /// <summary>See <see cref="DefinitionRecord.IsInDoubt"/>.</summary>
+    /// <summary>
+    /// Whether a reload has begun and not succeeded, so that the instance may have either set of parameters.
+    /// </summary>
     public bool IsInDoubt { get; private set; }
 
     public bool IsOutdated => !ReferenceEquals(Applied, Definition) || IsInDoubt;
@@ -96,7 +98,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public bool MayBeAlias { get; private set; } = true;
 
-    /// <summary>Nothing is left of an orphan or of an outdated instance.</summary>
+    /// <summary>Whether this is an orphan or an outdated instance of which nothing runs any more.</summary>
     public bool IsGone => (IsOrphan || IsOutdated)
         && (State == ResourceState.Stopped || (IsStuckOnDefinition && !_mayHaveRun));
 
@@ -122,10 +124,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public NodeSet? LeftAloneOn { get; set; }
 
-    /// <summary>See <see cref="ResourceStatus.IsFailedPrimary"/>.</summary>
+    /// <summary>Whether the instance has failed in the promoted role, and its demotion has not ended.</summary>
     public bool IsFailedPrimary { get; private set; }
 
-    /// <summary>No probe is due or under way.</summary>
+    /// <summary>Whether the state is known, with no probe due or in progress.</summary>
     public bool IsKnown => State != ResourceState.Unknown && !_isDoubted;
 
     public bool MayBeDemoted => State == ResourceState.Promoted || (State == ResourceState.Failed && IsFailedPrimary);
@@ -186,7 +188,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public PeerNews? ChangeUpdate { get; private set; }
 
-    /// <summary>See <see cref="AgentCall.Token"/>.</summary>
+    /// <summary>The fencing token that is passed to the agent (<see cref="AgentCall.Token"/>).</summary>
     public ulong Token { get; private set; }
 
     /// <summary>
@@ -203,7 +205,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     public bool HasUnreportedConcern => Health?.Concern != _reportedConcern;
 
-    /// <summary>What is wrong now, or else what went wrong last.</summary>
+    /// <summary>The reason to report: the current health problem, or else the reason of the last failure.</summary>
     public string Remark =>
         Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
 
@@ -219,6 +221,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <summary>The node at the other end of the last live migration.</summary>
     private NodeId? Peer { get; set; }
 
+    /// <summary>
+    /// Whether the resource can be neither stopped nor probed, because its agent rejects the applied definition.
+    /// </summary>
     private bool IsStuckOnDefinition =>
         _isRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;
 
@@ -310,6 +315,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         ArmExpiry(effects);
     }
 
+    /// <summary>Points this orphan at another successor, or none, and clears the old one's link back to it.</summary>
     public void PassOn(LocalResource? successor)
     {
         if (Successor?.Predecessor == this) Successor.Predecessor = null;
@@ -361,6 +367,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Forgive();
     }
 
+    /// <summary>Marks the state as possibly wrong, so that the resource is probed once its agent is free.</summary>
     public void Doubt() => _isDoubted = true;
 
     /// <summary>
@@ -481,7 +488,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         CallId = 0;
     }
 
-    /// <summary>The state in which a monitor has found it running.</summary>
+    /// <summary>Returns the state in which a monitor has found the resource running: Promoted or Started.</summary>
     public ResourceState RoleIn(AgentReply reply)
     {
         Invariant.That(AgentVerdict.IsRunning(reply));
@@ -548,6 +555,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Invariant.That(CallId == 0 && Notice is not null);
         var precedesStop = State == ResourceState.Failed
             && Notice.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
+        // A notification is delivered once, and only to a running instance, or to a failed one before its stop.
         var update = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
         if (update is null) Notice = null;
         _notified = Notice;
@@ -573,7 +581,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void RequestReload() => _isReloadWanted = Health is not null || MayBeFoundRunning;
 
     /// <summary>Returns true if a reload is to begin now, at an operator's request or for changed parameters.</summary>
-    /// <param name="isDropped">A reload that an operator wanted is not carried out now.</param>
+    /// <param name="isDropped">Set if an operator has requested a reload that is not carried out now.</param>
     public bool TryBeginReload(bool mayApply, out bool isDropped)
     {
         Invariant.That(CallId == 0);

@@ -21,7 +21,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     // The statuses in the last part of a full report. A message holds this array, so it is never modified.
     private NamedStatus[] _reported = [];
 
-    // The configuration has changed. No action is accepted and nothing is reported until Resume, or the next view.
+    // The configuration has changed. No action is accepted and nothing is reported until reporting is resumed, or the
+    // next view begins.
     private bool _isOutdated;
     private long _revokedUpTo;
     private bool _hasQuorum;
@@ -73,6 +74,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>An observer of the host records the states of the resources.</summary>
     public bool IsObserved { get; set; }
 
+    /// <summary>Whether the resource is monitored: neither this node nor its group is under maintenance.</summary>
     public bool IsWatched(int resource) => !Care.IsUnderMaintenance && !GroupOf(resource).IsUnderMaintenance;
 
     /// <summary>The number of stops in progress.</summary>
@@ -233,6 +235,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         MayBegin && !IsLeaving && !IsQuorumEnding && resource.Definition.IsPromotable
         && !OverdueScores.Contains(resource.Definition.Id);
 
+    /// <summary>
+    /// Whether all resources that match the filter are stopped. One that is only suspected of migrating here counts as
+    /// stopped.
+    /// </summary>
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {
         foreach (var resource in All)
@@ -333,7 +339,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>
-    /// Whether some level has cut all of the resource's paths. A partly executed level may have left it a second path.
+    /// Whether some fencing level has cut all of the resource's storage paths. A partly executed level may have left it
+    /// a second path.
     /// </summary>
     private bool IsFenced(Resource resource) => Configuration.LevelsOf(Self).Any(
         level => level.PathsOf(resource) is { Count: > 0 } paths
@@ -385,15 +392,18 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private OrphanStatus OrphanStatusOf(LocalResource orphan, ViewId view)
     {
         Invariant.That(orphan.OrphanDependencies is not null);
-        var state = !StopsWhenDeleted(orphan) || Numbered(orphan.Number) is null ? ResourceState.Stopped
-            : orphan.Successor?.Predecessor == orphan ? ResourceState.Unknown
-            : StatusOf(orphan, view).State;
+        // An orphan that is left running or was removed counts as stopped. One that its successor may still adopt
+        // counts as unknown.
+        ResourceState state;
+        if (!StopsWhenDeleted(orphan) || Numbered(orphan.Number) is null) state = ResourceState.Stopped;
+        else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;
+        else state = StatusOf(orphan, view).State;
         return new OrphanStatus(
             orphan.Definition.Id, ResourceStatus.Shortened(orphan.Applied.Agent), state, orphan.Reason,
             orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
     }
 
-    /// <returns>How many were reported.</returns>
+    /// <summary>Sends the list of orphans that are not stopped, and returns their number.</summary>
     private int ReportOrphans(NodeId to, View view, Effects effects)
     {
         if (Orphans.Count == 0 || view.Level < FeatureLevel.Definitions) return 0;
@@ -404,6 +414,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         return all.Length;
     }
 
+    /// <summary>Sends a full report: first the orphans, and then all configured resources, in parts.</summary>
     public void ReportAll(NodeId to, Effects effects)
     {
         Invariant.That(View is not null && View.Contains(to));

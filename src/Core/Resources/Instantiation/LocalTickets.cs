@@ -18,7 +18,7 @@ internal sealed class LocalTickets(KnownResources resources)
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
 
-    // The tickets in the last TicketsIdle event.
+    // The three lists of tickets in the last TicketsIdle event.
     private string[] _idle = [];
     private string[] _running = [];
     private string[] _stopped = [];
@@ -72,10 +72,14 @@ internal sealed class LocalTickets(KnownResources resources)
     public void AfterStep(bool isLeaving, Effects effects)
     {
         foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(Find).OfType<LocalResource>())
+        {
+            var mayBePromoted = resource.State is ResourceState.Unknown or ResourceState.Promoting
+                or ResourceState.Promoted or ResourceState.Demoting;
             if (resource.State is ResourceState.Stopped or ResourceState.Started)
                 _mayBePromoted.Remove(resource.Number);
-            else if (resource.State is ResourceState.Unknown or ResourceState.Promoting or ResourceState.Promoted
-                or ResourceState.Demoting) _mayBePromoted.Add(resource.Number);
+            else if (mayBePromoted) _mayBePromoted.Add(resource.Number);
+        }
+
         ScheduleProbes(effects);
         var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket).Where(IsStopped);
         var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(IsStopped) : [];
@@ -112,6 +116,7 @@ internal sealed class LocalTickets(KnownResources resources)
     private LocalResource? Find(TicketBinding binding) =>
         resources.Find(binding.Resource.Id) ?? resources.FindOrphan(binding.Resource.Id);
 
+    /// <summary>Returns the bound resource if it may be active in the role that needs the ticket; else null.</summary>
     private LocalResource? FindActive(TicketBinding binding) =>
         Find(binding) is { State: not ResourceState.Stopped } resource
         && (!binding.IsPromotedOnly || _mayBePromoted.Contains(resource.Number))

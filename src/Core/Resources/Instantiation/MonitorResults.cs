@@ -22,6 +22,7 @@ internal static class MonitorResults
             return;
         }
 
+        // What is wrong, as text; null if the resource is fully healthy.
         var concern = isRunning && reply.ExitCode is not (AgentVerdict.Degraded or AgentVerdict.DegradedPromoted)
             ? null
             : AgentVerdict.Describe(AgentAction.Monitor, reply);
@@ -39,8 +40,8 @@ internal static class MonitorResults
     }
 
     /// <summary>
-    /// Whether a monitor may find an unexpected role without a failure. Copies of Ocf's own database get their roles
-    /// from their record.
+    /// Whether a monitor may find an unexpected role without a failure. That holds with <c>on-fail=ignore</c>, and for
+    /// Ocf's own database agent, whose copies get their roles from the database's record.
     /// </summary>
     public static bool AcceptsAnyRole(Resource definition) =>
         definition.IsDatabase || definition.OnFail.Monitor == OnFail.Ignore;

@@ -4,8 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Validates the coordinator's action requests ("orders"), and executes each at most once if this node may (paper
-/// 4.4.1).
+/// Validates the coordinator's action requests, and executes each at most once if this node may (paper 4.4.1).
 /// </summary>
 internal sealed class OrderIntake(
     LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone, OwnStops stops)

@@ -4,7 +4,9 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>An instance of a resource that has been deleted. It is reported as stopped when it is gone.</summary>
+/// <summary>
+/// The status of an orphan: an instance of a resource that has been deleted. It is reported as stopped when it is gone.
+/// </summary>
 /// <param name="Fences">Whether the node is to be fenced if the stop fails.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanStatus(
@@ -23,7 +25,7 @@ internal sealed partial record OrphanStatus(
 internal sealed partial record OrphanReport(
     ViewId View, int Part, [Max(OrphanReport.MaxOrphans)] IReadOnlyList<OrphanStatus> Orphans) : Message
 {
-    /// <summary>As many as fit a datagram.</summary>
+    /// <summary>The number of orphans that fit into one datagram.</summary>
     public const int MaxOrphans = 10;
 
     public bool IsChange => Part == 0;

@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Builds the clone notifications for a demotion or stop that a node performs without a coordinator. Some agents need
-/// them: PAF stops a crashed instance only after it was notified.
+/// them: PAF (PostgreSQL Automatic Failover) stops a crashed instance only after it was notified.
 /// </summary>
 /// <param name="nodes">
 /// All nodes. They are reported as active, because this node cannot know that their instances have stopped. An agent
@@ -14,6 +14,8 @@ namespace Ocf.Resources;
 internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
 {
     private PeerNews _update;
+
+    // When the first notification since the last action began; null if there was none.
     private Instant? _since;
 
     /// <summary>Whether the notification before the action has begun.</summary>
@@ -34,7 +36,10 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
         IsUrgent = isUrgent;
     }
 
-    /// <summary>Records that a notification begins now, and returns its timeout.</summary>
+    /// <summary>
+    /// Records that a notification begins now, and returns its timeout. An urgent one gets a quarter of the stop
+    /// timeout.
+    /// </summary>
     public TimeSpan Notify(Resource resource, Instant now, bool isBefore)
     {
         _update = _update with { IsBefore = isBefore };

@@ -16,6 +16,9 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
     // The numbers of the resources that are being stopped or demoted for an expired ticket.
     private readonly SortedSet<int> _urgent = [];
 
+    /// <summary>
+    /// Whether the tickets permit the action. Only an action that may activate the resource can be refused.
+    /// </summary>
     public bool Allows(LocalResource resource, AgentAction action) =>
         !action.MayActivate() || (!_urgent.Contains(resource.Number) && resources.Tickets.Allow(resource, action));
 
@@ -29,7 +32,7 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
         if (resource is { IsOrphan: true, CallId: 0 }) calls.Probe(resource, effects);
     }
 
-    /// <summary>Begins the steps that are due.</summary>
+    /// <summary>Begins the stops and demotions that are due and no longer wait for another.</summary>
     public void Advance(Effects effects)
     {
         _urgent.Clear();
@@ -62,6 +65,7 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
             if (hasRoom && mayTry) calls.StepDown(all[index], effects, plan.IsUrgent(index));
         }
 
+        // For an expired ticket, remember the urgent resources and expedite the agent calls that they wait for.
         for (var i = 0; i < all.Length && expired.Length > 0; i++)
         {
             if (plan.IsUrgent(i)) _urgent.Add(all[i].Number);

@@ -30,7 +30,9 @@ internal sealed partial record ProbesWanted(
         !group.IsUnderMaintenance && (group.IsManaged ? !Unmanaged.Contains(group.Id) : Managed.Contains(group.Id));
 }
 
-/// <summary>The answer to <see cref="ProbesWanted"/>: the reports before it show all that is being probed.</summary>
+/// <summary>
+/// The answer to <see cref="ProbesWanted"/>. The reports sent before it already show every probe that has begun.
+/// </summary>
 [Wire(7, 31), Since(FeatureLevel.Reprobes)]
 internal sealed partial record ProbesBegun(ViewId View, long Round) : Message
 {

@@ -73,6 +73,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
         var isAnyDue = false;
         foreach (var resource in resources.All)
         {
+            // The nodes on which the cluster gets the resource back from the operators.
             var now = LeftAloneOn(resource, next);
             var regained = (resource.LeftAloneOn ?? LeftAloneOn(resource, last)) - now;
             resource.LeftAloneOn = now;

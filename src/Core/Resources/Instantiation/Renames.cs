@@ -14,10 +14,14 @@ internal static class Renames
     {
         var renamed = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var created = Without(next, previous).ToLookup(each => each.Digest());
-        foreach (var alike in created.Count == 0 ? [] : Without(previous, next).GroupBy(each => each.Digest()))
-        foreach (var (old, now) in alike.Zip(created[alike.Key]))
-            if (old.HasSameDefinition(now) && old.IsPromotable == now.IsPromotable)
-                renamed.Add(old.Id, now.Id);
+        if (created.Count == 0) return renamed;
+        foreach (var alike in Without(previous, next).GroupBy(each => each.Digest()))
+        {
+            foreach (var (old, now) in alike.Zip(created[alike.Key]))
+                if (old.HasSameDefinition(now) && old.IsPromotable == now.IsPromotable)
+                    renamed.Add(old.Id, now.Id);
+        }
+
         return renamed;
     }
 

@@ -1,6 +1,9 @@
 namespace Ocf.Resources;
 
-/// <summary>The resource with that index, either in any role or in the promoted one.</summary>
+/// <summary>
+/// Identifies a resource by its configuration index, either in any role or only in the promoted role. Dependencies
+/// between resources refer to such roles.
+/// </summary>
 internal readonly record struct ResourceRole(int Resource, bool IsPromoted = false)
 {
     /// <summary>A dense index for tables, with two entries for each resource.</summary>

@@ -26,7 +26,7 @@ public enum ResourceState
 
     Promoting,
 
-    /// <summary>It runs in the promoted role: of a database the instance that accepts writes.</summary>
+    /// <summary>It runs in the promoted role. For a database, this is the instance that accepts writes.</summary>
     Promoted,
     Demoting,
 
@@ -73,7 +73,7 @@ public enum ResourceBan
     /// <summary>This node cannot run it: a failed start, or exit code 2, 4 or 5.</summary>
     Here,
 
-    /// <summary>No node can run it: exit code 6, its parameters are wrong in themselves.</summary>
+    /// <summary>No node can run it: exit code 6, which means that its parameters are invalid.</summary>
     Everywhere,
 }
 
@@ -81,7 +81,7 @@ public enum ResourceBan
 /// <param name="ActionId">The last action of the current view's coordinator that the node has accepted.</param>
 /// <param name="Reason">Why it last failed, as text.</param>
 /// <param name="Demands">The recovery that its failures require beyond a new start.</param>
-/// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
+/// <param name="IsDegraded">It runs, but is degraded; the reason has the details.</param>
 /// <param name="Failed">The action that failed last; absent if none did, or a watch has found the failure.</param>
 /// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
 /// <param name="MayBeFenced">A fence device does not say whether the instance still has its storage.</param>
@@ -124,6 +124,7 @@ public readonly partial record struct ResourceStatus(
     /// </summary>
     internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;
 
+    /// <summary>Truncates a reason to <see cref="MaxReason"/> characters, without splitting a surrogate pair.</summary>
     internal static string Shortened(string reason) => reason.Length <= MaxReason
         ? reason
         : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];

@@ -12,7 +12,8 @@ namespace Ocf.Resources;
 internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, OwnStops stops)
 {
     /// <summary>
-    /// The bits of the instance counter. No incarnation receives reports about more instances than that.
+    /// The number of low bits of an instance number that count the instances; the high bits hold the incarnation. No
+    /// incarnation receives reports about more instances than fit.
     /// </summary>
     private const int InstanceBits = 24;
 
@@ -30,6 +31,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         _lastInstance = started.Incarnation << InstanceBits;
     }
 
+    /// <summary>Converts a monotonic instant to seconds since 1970; zero on a host without a calendar.</summary>
     public long SecondsAt(Instant now) => _started.Date == 0 ? 0 : DateOf(now) / 1000;
 
     public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Number);
@@ -172,7 +174,10 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     private ulong NameInstance(string resource)
     {
         if (resources.Find(resource)?.Health is not { } health) return 0;
-        return health.Number ??= ++_lastInstance;
+        if (health.Number is { } number) return number;
+        _lastInstance++;
+        health.Number = _lastInstance;
+        return _lastInstance;
     }
 
     private HealthOutcome OnReport(Instant now, ReportHealth report, Effects effects)
@@ -194,6 +199,10 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         return HealthOutcome.Accepted;
     }
 
+    /// <summary>
+    /// Traces a failure that no monitor has found, and keeps it until the agent is free. <see cref="Advance"/> then
+    /// applies it.
+    /// </summary>
     private void Notice(Instant now, FailureNoticed failure, Effects effects)
     {
         var number = resources[failure.Resource].Number;

@@ -35,7 +35,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         }
     }
 
-    /// <summary>The node leaves, and there is no coordinator to move things away.</summary>
+    /// <summary>Whether the node is leaving with no coordinator to move its resources, and so stops them all.</summary>
     public bool StopsEverything { get; private set; }
 
     /// <summary>The cluster was recovered without this node, and considers it off.</summary>
@@ -44,7 +44,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
     public bool MayRejoin => _mayRejoin;
 
-    /// <summary>False if <see cref="Demands"/> has nothing for any resource that may be active.</summary>
+    /// <summary>False if no resource that may be active needs a stop or demotion.</summary>
     public bool HasStops => (StopsAlone || IsFenced || (StopsOrphans && resources.Orphans.Count > 0))
         && !resources.AreAllStopped(static _ => true);
 
@@ -109,6 +109,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         return mayStay ? AgentAction.Demote : AgentAction.Stop;
     }
 
+    /// <summary>
+    /// Raises <see cref="EverythingStopped"/>, <see cref="StorageUnused"/> and <see cref="StoodDownIdle"/> once the
+    /// resources that each waits for have stopped.
+    /// </summary>
     public void ReportProgress(Effects effects)
     {
         ReportStopped(effects);
@@ -178,6 +182,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         (group.IsScoped ? StopsAlone && !IsKeptByZone(group) : StopsUnscoped)
         || (IsFenced && group.Members.Any(member => member.RequiresUnfencing));
 
+    /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
     private bool IsKeptByZone(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
         && ZoneQuorum.Of(resources.Configuration).Admits(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 

@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <summary>The stop or the demotion of the resource with that index.</summary>
 internal readonly record struct StopStep(int Resource, bool IsDemotion = false)
 {
+    /// <summary>A dense index for tables, with two entries for each resource.</summary>
     public int Index => 2 * Resource + (IsDemotion ? 1 : 0);
 }
 
@@ -47,6 +48,7 @@ internal sealed class StopOrder
             : cluster.FindResource(id),
         IsDemotion: action is "promote" or "demote");
 
+    /// <summary>Returns the edges within a group: each member goes down before the member that precedes it.</summary>
     private static IEnumerable<StopEdge> EdgesOf(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
         from isDemotion in @group.IsPromotable ? (bool[])[false, true] : [false]

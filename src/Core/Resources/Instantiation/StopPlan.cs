@@ -1,6 +1,6 @@
 namespace Ocf.Resources;
 
-/// <summary>What a <see cref="StopPlan"/> has to know of one resource.</summary>
+/// <summary>The facts about one resource that a <see cref="StopPlan"/> needs.</summary>
 /// <param name="HasRole">It is or may be promoted, so a demotion precedes its stop.</param>
 /// <param name="IsStuck">Its stop has failed, or it cannot be probed.</param>
 internal readonly record struct StopSubject(ResourceState State, bool HasRole, bool IsManaged, bool IsStuck = false);
@@ -13,7 +13,8 @@ internal readonly record struct StopSubject(ResourceState State, bool HasRole, b
 /// <param name="before">The edges that lead to a step.</param>
 internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<StopStep, IEnumerable<StopEdge>> before)
 {
-    // By step index, with two steps for each resource: whether the step is required, and the cached result of WaitOf.
+    // By step index, with two steps for each resource: how urgently the step is required, and what it waits for
+    // (cached).
     private readonly Urgency[] _due = new Urgency[2 * count];
     private readonly Wait?[] _waits = new Wait?[2 * count];
 
@@ -45,8 +46,8 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         var urgency = isUrgent ? Urgency.Urgent : Urgency.Normal;
         if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
         _due[step.Index] = urgency;
-        // A stop requires a demotion first.
-        // Only a stop proves that a failed instance has given up its role.
+        // Add the resource's other step too: a stop requires a demotion first, and only a stop proves that a failed
+        // instance has given up its role.
         var hasFailed = now.State is ResourceState.Failed or ResourceState.StopFailed;
         if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
         if (!(IsOpen(step) || hasFailed) || now.State == ResourceState.Unknown) return;
@@ -72,6 +73,7 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         return ready;
     }
 
+    /// <summary>Whether the step is required and has not been completed yet.</summary>
     private bool IsOpen(StopStep step) => _due[step.Index] != Urgency.None
         && subject(step.Resource) is { State: not (ResourceState.Stopped or ResourceState.Expected) } now
         && (now.HasRole || !step.IsDemotion);
@@ -91,10 +93,12 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
             : before(step).Append(new(new(step.Resource, IsDemotion: true), step, IsMandatory: true));
         foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
+            // The predecessor passes on its own wait. If it can begin, this step waits for the predecessor itself.
             var caused = WaitOf(first, path);
             var mayFirstBegin = caused == Wait.None || (caused == Wait.ForFailed && IsUrgent(first.Resource));
             if (IsOpen(first) && mayFirstBegin)
                 caused = subject(first.Resource).IsStuck ? Wait.ForFailed : Wait.ForProgress;
+            // An optional edge does not wait for a stuck step.
             if (caused > wait && (isMandatory || caused == Wait.ForProgress)) wait = caused;
         }
 

@@ -8,10 +8,10 @@ namespace Ocf.Resources;
 /// <summary>Whether this incarnation of the node may use the storage that fence devices can take from it.</summary>
 public enum StorageAccess
 {
-    /// <summary>It may, or there is no such device.</summary>
+    /// <summary>The node may use its storage, or no fence device controls the storage.</summary>
     Open,
 
-    /// <summary>The devices have yet to answer.</summary>
+    /// <summary>The fence devices have been asked whether the node is fenced, and have yet to answer.</summary>
     Asked,
 
     /// <summary>A device does not answer.</summary>

@@ -25,7 +25,7 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
         from member in owner.Members.SkipWhile(one => owner.Id != each.Resource && one.Id != each.Resource)
         select new TicketBinding(each.Ticket, member, each.Role == Role.Promoted && each.LossPolicy != "stop");
 
-    /// <summary>The resource, and then all that stop before it by groups and order constraints.</summary>
+    /// <summary>Returns the resource, followed by all that stop before it by groups and order constraints.</summary>
     public static List<Resource> WithDependents(Resource resource, ClusterConfiguration cluster)
     {
         var found = new List<Resource> { resource };

@@ -23,7 +23,7 @@ internal enum LeaseState
 /// <param name="Until">When the node stops the resources by itself.</param>
 internal readonly record struct TicketLease(string Ticket, LeaseState State, Instant Until);
 
-/// <summary>All arbitrated tickets of this node. Raised at each renewal and expiry too.</summary>
+/// <summary>This node's leases on all arbitrated tickets. Also raised at each renewal and expiry.</summary>
 internal sealed record TicketLeasesChanged(IReadOnlyList<TicketLease> Leases) : Event;
 
 /// <summary>
@@ -54,7 +54,10 @@ internal readonly record struct TicketUse(
     public const int Unusable = 65_535;
 }
 
-/// <summary>Raised by the manager. A ticket that the list lacks is not known to be usable.</summary>
+/// <summary>
+/// Raised by the manager with how well this site can serve each ticket. A ticket that the list lacks is not known to be
+/// usable.
+/// </summary>
 internal sealed record TicketUsesChanged(IReadOnlyList<TicketUse> Uses) : Event;
 
 /// <summary>

@@ -28,6 +28,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     private SchedulerModel Model => field ??= SchedulerModel.Of(configuration);
 
+    /// <summary>The row of the counts that covers the whole cluster.</summary>
     private int OfCluster => configuration.Nodes.Count;
 
     /// <summary>Builds the counts from the members' reports, for a node that is not the coordinator.</summary>
@@ -66,10 +67,10 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         if (CountOf(action.Node.Index, urgency) >= limits.NodeActionLimit) return "node-action-limit";
         if (limits.BatchLimit > 0 && CountOf(OfCluster, urgency) >= limits.BatchLimit) return "batch-limit";
         if (IsClassBusy(action.Resource, action.Node)) return "at-once";
-        return limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
-            && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit
-                ? "migration-limit"
-                : null;
+        if (limits.MigrationLimit <= 0 || action is not { Action: AgentAction.MigrateTo, Peer: { } target })
+            return null;
+        var migrations = Math.Max(MigrationsOf(action.Node), MigrationsOf(target));
+        return migrations >= limits.MigrationLimit ? "migration-limit" : null;
     }
 
     public void Add(in PlannedAction action, PeerNews? update)

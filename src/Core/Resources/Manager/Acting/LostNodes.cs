@@ -28,6 +28,7 @@ internal sealed class LostNodes(ManagerView view)
     /// <param name="mayBeHandled">An operator may have started the group by hand, which no report shows.</param>
     public void Begin(View begun, MemberReports reports, OrderedActions actions, Predicate<ResourceGroup> mayBeHandled)
     {
+        // Whether this node coordinated the previous view, and no other quorate view can have come in between.
         var follows = _last is { } last && last.Coordinator == view.Self && begun.After == last.Id.Packed;
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
         Invariant.That(_last is null || _last.Nodes.Contains(reports.Reported));

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Tracks the actions that the coordinator has requested ("ordered") and not yet seen finish. There is at most one for
-/// each resource on each node, and it is resent at a fixed interval until the node accepts it.
+/// Tracks the actions that the coordinator has requested and not yet seen finish. There is at most one for each
+/// resource on each node, and it is resent at a fixed interval until the node accepts it.
 /// </summary>
 /// <remarks>
 /// This folder carries out the actions of a plan. <c>OrderedActions</c> sends and tracks them within the
@@ -96,7 +96,7 @@ internal sealed class OrderedActions
         else _pending[place] = pending with { Progress = Progress.TakenUp };
     }
 
-    /// <summary>Sends again what no node has accepted, and lets what was refused be planned anew.</summary>
+    /// <summary>Resends the actions that no node has accepted, and drops refused ones so they are replanned.</summary>
     public void Repeat(Effects effects)
     {
         Invariant.That(_view.IsHead || Count == 0);
@@ -117,6 +117,7 @@ internal sealed class OrderedActions
     {
         var resource = _view.Configuration.FindResource(order.Resource);
         if (resource < 0) return false; // It has been deleted meanwhile.
+        // Search the resource's slots for the action.
         var place = resource * _width;
         var end = place + _width;
         while (place < end && _pending[place]?.ActionId != order.ActionId) place++;

@@ -13,8 +13,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PeerRounds(ManagerView view, MemberReports reports, OrderedActions actions)
 {
+    /// <summary>The highest fail count of an instance for whose restart a promotion still waits.</summary>
     private const int AwaitedRestarts = 3;
 
+    /// <summary>The states that show an action in progress, each with that action.</summary>
     private static readonly (ResourceState State, AgentAction Action)[] Changes =
     [
         (ResourceState.Stopping, AgentAction.Stop), (ResourceState.Demoting, AgentAction.Demote),
@@ -34,6 +36,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
 
     private View? _last;
 
+    /// <summary>Discards the rounds of the previous view, and records the nodes that were lost or restarted.</summary>
     public void Begin(View begun)
     {
         Array.Clear(_rounds);
@@ -48,7 +51,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         _last = begun;
     }
 
-    /// <summary>Resets the rounds after a configuration change.</summary>
+    /// <summary>Resets the rounds after a configuration change. The lost nodes are carried over by id.</summary>
     /// <param name="previous">The previous configuration.</param>
     public void OnReconfigured(ClusterConfiguration previous)
     {
@@ -78,7 +81,8 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     }
 
     /// <summary>
-    /// Whether the action may begin, because all agents have been notified of it or need no notification.
+    /// Begins or continues the round for a planned action. Returns true if the action may begin, because all agents
+    /// have been notified of it or need no notification.
     /// </summary>
     public bool MayBegin(in PlannedAction action, Plan plan, Effects effects)
     {
@@ -90,7 +94,8 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             if (each.Resource == resource && each.Action == action.Action)
                 subjects += each.Node;
         Invariant.That(subjects.Contains(action.Node));
-        var round = _rounds[resource] ??= PlanRound(resource, action.Action, subjects, plan);
+        var round = _rounds[resource] ?? PlanRound(resource, action.Action, subjects, plan);
+        _rounds[resource] = round;
         if (!NotifyRemaining(resource, round, effects) || round.IsAfter) return false;
         var isMeant = round.Action == action.Action && round.Subjects.Contains(action.Node);
         if (isMeant) round.HasBegun = true;
@@ -144,8 +149,10 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// </summary>
     private bool YieldsToStart(PlannedAction action, Plan plan) => action.Action == AgentAction.Promote
         && plan.Actions.Exists(each => each.Resource == action.Resource && each.Action == AgentAction.Start
-            && reports.Table[each.Node, each.Resource]
-                is { FailCount: 0 } or { FailCount: <= AwaitedRestarts, Failed.Action: not AgentAction.Start });
+            && IsStartWorthAwaiting(reports.Table[each.Node, each.Resource]));
+
+    private static bool IsStartWorthAwaiting(ResourceStatus status) =>
+        status is { FailCount: 0 } or { FailCount: <= AwaitedRestarts, Failed.Action: not AgentAction.Start };
 
     /// <summary>
     /// Creates the next round. It continues the previous transition if the new schedule contains exactly what remains

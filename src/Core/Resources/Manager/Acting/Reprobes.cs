@@ -47,17 +47,20 @@ internal sealed class Reprobes(ManagerView view)
         _decided = null;
     }
 
-    /// <summary>Asks the members to probe if these decisions end a maintenance, or manage a group again.</summary>
+    /// <summary>Asks the members to probe if the operator state ends a maintenance, or manages a group again.</summary>
     public void Follow(OperatorState decided, Effects effects)
     {
         if (ReferenceEquals(decided, _decided)) return;
         Note(decided);
         var isRegained = !decided.Maintenance.Contains(Maintenance)
             || view.Configuration.Groups.Any(each => _groups.Contains(each.Id) && decided.IsManaged(each));
-        (_decided, _awaited, _round) = (decided, isRegained ? view.Members : NodeSet.Empty, _round + 1);
+        _decided = decided;
+        _awaited = isRegained ? view.Members : NodeSet.Empty;
+        _round++;
         Ask(effects);
     }
 
+    /// <summary>Sends the probe request to the members that have not answered yet.</summary>
     public void Ask(Effects effects)
     {
         if (!IsUnderWay || _decided is not { } decided) return;

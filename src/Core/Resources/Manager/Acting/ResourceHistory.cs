@@ -7,7 +7,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>From now on this node keeps a <see cref="ResourceHistory"/> whenever it is the coordinator.</summary>
+/// <summary>Makes this node keep a <see cref="ResourceHistory"/> from now on, whenever it is the coordinator.</summary>
 public sealed record HistoryWanted : Event;
 
 /// <summary>
@@ -27,6 +27,7 @@ public sealed class ResourceHistory
 
     private readonly List<string> _unwritten = [];
 
+    /// <summary>Queues the line <c>RESOURCE ACTION NODE REASON</c>. A timer publishes the queued lines.</summary>
     internal void Add(in PlannedAction order, ClusterConfiguration names, Plan plan, Effects effects)
     {
         if (order.Action is AgentAction.Expect or AgentAction.Monitor) return;
@@ -45,8 +46,11 @@ public sealed class ResourceHistory
         // A ProgramCommand is dropped when too many are queued, which happens on a coordinator that ignores its lack of
         // quorum.
         foreach (var lines in _unwritten.Chunk(LinesInEvent))
-            effects.Raise(new ProgramCommand(StateCommand.Of(new StateAction(
-                StateActionKind.Publish, Key, string.Join('\n', lines.Select(line => $"{date} {line}"))))));
+        {
+            var text = string.Join('\n', lines.Select(line => $"{date} {line}"));
+            effects.Raise(new ProgramCommand(StateCommand.Of(new StateAction(StateActionKind.Publish, Key, text))));
+        }
+
         _unwritten.Clear();
     }
 }

@@ -17,6 +17,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
     // Each batch has a waiting command, so there are at most OperatorCommand.MaxWaiting batches.
     private readonly List<Batch> _batches = [];
 
+    /// <summary>Validates a client's command, and submits it, begins a batch for it, or refuses it.</summary>
     public void OnOrder(Instant now, OrderGiven order, Effects effects)
     {
         var kind = OperatorActionKind.Of(order.Action);
@@ -29,9 +30,9 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         // instances.
         var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move && !kind.IsSwitchover;
         var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
-        var notFound = node is null ? $"there is no node '{order.Node}'"
-            : !isKnown && instances.Count == 0 ? CommandSubjects.WhyNotFound(kind, order.Subject, cluster)
-            : null;
+        string? notFound = null;
+        if (node is null) notFound = $"there is no node '{order.Node}'";
+        else if (!isKnown && instances.Count == 0) notFound = CommandSubjects.WhyNotFound(kind, order.Subject, cluster);
         if ((notFound ?? ObjectionTo(order, kind)) is { } why)
         {
             effects.Answer(
@@ -39,6 +40,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             return;
         }
 
+        // The lifetime of a move or ban in seconds, rounded up; zero for none.
         var seconds = (order.Lifetime.Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
         var command = new OperatorCommand(order.Action, node ?? view.Self, subject)
         {
@@ -73,10 +75,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
     /// </summary>
     public void OnStopCluster(Instant now, StopCluster request, Effects effects)
     {
-        var why = !IsTimeout(request.Timeout) ? BadTimeout
-            : view.Configuration.RemoteNodes.Contains(view.Self) ? "this is a remote node; give the command on a member"
-            : view.Current is null ? "this node has just started and knows no members yet; try again"
-            : null;
+        var why = FindStopRefusal(request);
         if (why is not null)
         {
             effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, why));
@@ -90,6 +89,15 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         _batches.Add(
             new Batch(request.Call, leave, Rest: [], now + request.Timeout) { Submitted = view.Members.Count });
         foreach (var node in view.Members) submit(leave with { Node = node }, effects);
+    }
+
+    /// <summary>Returns why this node cannot stop the cluster; null if it can.</summary>
+    private string? FindStopRefusal(StopCluster request)
+    {
+        if (!IsTimeout(request.Timeout)) return BadTimeout;
+        if (view.Configuration.RemoteNodes.Contains(view.Self))
+            return "this is a remote node; give the command on a member";
+        return view.Current is null ? "this node has just started and knows no members yet; try again" : null;
     }
 
     public void OnAnswered(ClientCall call, OrderAnswered answer, Effects effects)
@@ -129,6 +137,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             : failed with { Outcome = OperatorOutcome.Unknown };
     }
 
+    /// <summary>Returns why the command's options are invalid; null if they are valid.</summary>
     private static string? ObjectionTo(OrderGiven order, OperatorActionKind kind)
     {
         if (!kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false }))
@@ -149,6 +158,10 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
     private static bool IsLifetime(TimeSpan time) =>
         time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromSeconds(Lifetime.MaxSeconds);
 
+    /// <summary>
+    /// The commands that one client call has become. <paramref name="Command"/> is their template, and
+    /// <paramref name="Rest"/> holds the subjects for which it has not been submitted yet.
+    /// </summary>
     private sealed record Batch(ClientCall Call, OperatorCommand Command, Queue<string> Rest, Instant Due)
     {
         public int Submitted { get; set; }

@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Resources;
 
-/// <summary>Resolves the id in a client's command.</summary>
+/// <summary>Resolves the subject of a client's command: the id of the resource or group to which it applies.</summary>
 internal static class CommandSubjects
 {
     /// <summary>
@@ -18,11 +18,12 @@ internal static class CommandSubjects
     public static bool Accepts(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
         IndexOf(kind, id, cluster) >= 0 || kind.AlsoAccepts(id, cluster);
 
-    /// <summary>The subjects for which the id of a globally unique clone or a bundle stands.</summary>
+    /// <summary>Expands the id of a globally unique clone or a bundle to the ids of its instances.</summary>
     public static IEnumerable<string> InstancesOf(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
         cluster.InstancesOf(id).SelectMany(
             group => kind.Subject == OperatorSubject.Resource ? group.Members.Select(each => each.Id) : [group.Id]);
 
+    /// <summary>Returns the error message for an id that the command does not accept.</summary>
     public static string WhyNotFound(OperatorActionKind kind, string id, ClusterConfiguration cluster)
     {
         if (cluster.InstancesOf(id) is [var first, ..])

@@ -49,11 +49,12 @@ internal sealed class DecisionHolders(ManagerView view)
         _held[node.Index] = number;
     }
 
-    /// <summary>Members of the view that must hold that state, and are not known to.</summary>
+    /// <summary>Returns the members of the view that must hold the state, and are not known to.</summary>
     public NodeSet Behind(OperatorState state)
     {
         var behind = NodeSet.Empty;
-        foreach (var node in IsLevelOne || LeavesAlone(state) ? view.Members - view.Self : NodeSet.Empty)
+        var required = IsLevelOne || LeavesAlone(state) ? view.Members - view.Self : NodeSet.Empty;
+        foreach (var node in required)
             if (_held[node.Index] != state.Number)
                 behind += node;
         return behind;

@@ -57,7 +57,7 @@ internal sealed class DecisionLog(ManagerView view)
         Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
     }
 
-    /// <summary>Null if the log has no decisions.</summary>
+    /// <summary>Assembles the operator state from the log's entries. Returns null if the log has none.</summary>
     public static OperatorState? Read(DecisionsLogged logged)
     {
         OperatorState[] parts =
@@ -72,11 +72,13 @@ internal sealed class DecisionLog(ManagerView view)
         };
     }
 
+    /// <summary>Builds the write that stores one part of a regrouping. The keys sort by revision.</summary>
     public static StateAction WriteOf(Regrouping change, int part) => new(
         StateActionKind.Set,
         string.Create(CultureInfo.InvariantCulture, $"{Changes}{change.Revision:D20}-{change.Ids:x16}-{part}"),
         Convert.ToBase64String(change.Pack().Bytes.Span));
 
+    /// <summary>Asks the log, once per view, to report when it has caught up (<see cref="IsWhole"/>).</summary>
     public void AskWhole(Effects effects)
     {
         Invariant.That(view.IsCoordinator);
@@ -94,7 +96,7 @@ internal sealed class DecisionLog(ManagerView view)
         foreach (var entry in _written ?? _logged.Entries.Where(each => !IsChange(each)))
             before.Add(entry.Key, entry.Value);
         _written = [.. EntriesOf(state)];
-        // The query removes each current entry from 'before', which then holds only the entries to delete.
+        // The query removes each current entry from the previous ones, which leaves only the entries to delete.
         StateAction[] changed =
         [
             .. from entry in _written
@@ -104,7 +106,7 @@ internal sealed class DecisionLog(ManagerView view)
         Invariant.That(changed is [.., { Key: Head }] || changed.Length + before.Count == 0);
         IsAwaited |= changed.Length > 0;
         var removed = before.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
-        // The regroupings sort first among the entries, so the two lists line up.
+        // Remove the regroupings that the state has applied. They sort first among the entries, so the lists line up.
         var followed = _logged.Entries.Zip(Regroupings)
             .Where(each => changed.Length > 0 && each.Second.Revision <= state.Followed)
             .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
@@ -152,9 +154,14 @@ internal sealed class DecisionLog(ManagerView view)
             var payload = new Payload(Convert.FromBase64String(write.Value));
             if (write.Key.StartsWith(Changes, StringComparison.Ordinal))
                 return payload.Holds<Regrouping>(change => change.Heirs.All(each => each.To != ""));
-            return payload.Holds<OperatorState>(part => part.IsPlausible && (write.Key == Head
-                ? part is { Overrides: [], Epoch: > 0 }
-                : part.Overrides is [var only] && write.Key == Groups + only.Group));
+            return payload.Holds<OperatorState>(part => part.IsPlausible && FitsKey(part, write.Key));
+        }
+
+        /// <summary>The head entry holds no group. Any other entry holds the one group that its key names.</summary>
+        private static bool FitsKey(OperatorState part, string key)
+        {
+            if (key == Head) return part is { Overrides: [], Epoch: > 0 };
+            return part.Overrides is [var only] && key == Groups + only.Group;
         }
     }
 }

@@ -19,7 +19,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     public const string TooNew = "an earlier release does not know this order: have all nodes join with this one";
 
     private readonly List<WaitingCommand> _waiting = [];
+
+    // The nodes whose daemons have ended and left their resources running.
     private NodeSet _detached;
+
     private long _lastRequestId;
     private bool _forwardArmed;
 
@@ -131,6 +134,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         ArmForward(effects);
     }
 
+    /// <summary>
+    /// Handles the confirmation of a command, or its veto. A confirmed command ends now, or goes on to wait for the
+    /// outcome of its move, for the node to leave, or for the cluster to settle.
+    /// </summary>
     private void OnDone(OperatorRequestDone done, Effects effects)
     {
         // An earlier incarnation of this node used the same command ids, but in another view.
@@ -208,6 +215,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         GiveUp(waiting, why, effects);
     }
 
+    /// <summary>Whether the configuration has the node, resource or group that the action needs.</summary>
     public bool IsKnown(OperatorAction action, NodeId node, string subject)
     {
         var isNode = view.Configuration.AllNodes.Contains(node);
@@ -247,6 +255,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
 
+    /// <summary>Returns the protocol level that the cluster needs for the command.</summary>
     private int LevelOf(WaitingCommand waiting) =>
         OperatorActionKind.Of(waiting.Command.Action).AlsoAccepts(waiting.Subject, view.Configuration)
             ? FeatureLevel.MemberCommands
@@ -296,14 +305,16 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         if (command.Once != "") waiting.KeyBefore ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
+        // The id of the preceding unconfirmed command, which the coordinator must accept first.
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
         var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
+        var mayBeVetoed = waiting.IsLeave && !command.IsForced;
+        var leaveSeconds = waiting.IsLeave ? seconds : 0;
+        var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore;
+        var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(
-            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until,
-            waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0, command.IsRetry,
-            waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore,
-            view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0, waiting.IsChecked,
-            command.StopsCluster));
+            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until, mayBeVetoed,
+            leaveSeconds, command.IsRetry, keyBefore, lifetime, waiting.IsChecked, command.StopsCluster));
     }
 
     /// <summary>
@@ -360,6 +371,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         /// </summary>
         public string? KeyBefore { get; set; }
 
+        /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
         public bool WasSoAlready { get; set; }
 
         /// <summary>Whether the decision is committed or, for a leave, the node has accepted the command.</summary>

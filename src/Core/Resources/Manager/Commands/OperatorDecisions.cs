@@ -64,7 +64,7 @@ internal sealed class OperatorDecisions
     /// <summary>By group: whether it may be started and stopped.</summary>
     public IReadOnlyList<bool> IsManaged => _isManaged;
 
-    /// <summary>Nothing is started, stopped or monitored on this node.</summary>
+    /// <summary>Whether this node is under maintenance, so that nothing is started, stopped or monitored.</summary>
     public bool IsUnderMaintenance => _care.IsUnderMaintenance;
 
     /// <summary>By group: the node to which an operator moved it, if one did.</summary>
@@ -76,7 +76,7 @@ internal sealed class OperatorDecisions
     /// <summary>Members of the view that must hold the state, and are not known to.</summary>
     public NodeSet Behind => _holders.Behind(State);
 
-    /// <summary>On the coordinator: no crash can undo the state.</summary>
+    /// <summary>On the coordinator: whether the state is stored so that no crash can undo it.</summary>
     public bool IsKept => Behind.IsEmpty && (_holders.IsLevelOne || _log.HasAgreedOn(State));
 
     /// <summary>
@@ -90,6 +90,7 @@ internal sealed class OperatorDecisions
 
     private bool IsRemote => !_view.Configuration.MemberNodes.Contains(_view.Self);
 
+    /// <summary>Whether the log has caught up and holds a state, so that no member's copy can be newer.</summary>
     private bool IsLogFinal => _log is { IsWhole: true, State: not null };
 
     public void Restore(IReadOnlyList<Record> records, Effects effects)
@@ -174,6 +175,7 @@ internal sealed class OperatorDecisions
         return true;
     }
 
+    /// <summary>Applies an operator's command to the state.</summary>
     public void Change(OperatorRequest request, Effects effects)
     {
         var next = State.After(_view.Id.Packed, request);
@@ -217,6 +219,7 @@ internal sealed class OperatorDecisions
         return _log.IsWhole;
     }
 
+    /// <summary>Whether a command with this idempotency key has been accepted before.</summary>
     public bool HasAccepted(string once) => State.Taken.Contains(once) || _performed.Contains(once);
 
     /// <summary>
@@ -298,6 +301,7 @@ internal sealed class OperatorDecisions
         _log.Write(State, effects);
     }
 
+    /// <summary>Makes a decision of this coordinator the current state. It is written to the log later.</summary>
     private void Decide(OperatorState state, Effects effects)
     {
         Invariant.That(_view.IsCoordinator && state.IsNewerThan(State));
@@ -320,6 +324,7 @@ internal sealed class OperatorDecisions
         effects.Write(new OperatorRecord(state));
     }
 
+    /// <summary>Returns the state after the pending regroupings (<see cref="Regrouping"/>).</summary>
     private OperatorState Followed(OperatorState state) =>
         _log.Regroupings.Count == 0 ? state : Regrouping.Follow(state, _log.Regroupings, _view.Configuration);
 
@@ -358,6 +363,7 @@ internal sealed class OperatorDecisions
         effects.Raise(_care);
     }
 
+    /// <summary>Rebuilds the tables by group index from the state.</summary>
     private void Index()
     {
         HasOpenMoves = State.Overrides.Any(each => each.Moving is not null);

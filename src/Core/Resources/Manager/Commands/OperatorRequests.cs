@@ -107,7 +107,9 @@ internal sealed class OperatorRequests(
             foreach (var each in resources)
             {
                 // At earlier protocol levels, requests are not numbered.
-                var number = view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber;
+                var isUnnumbered = view.Current?.Level < FeatureLevel.CommandKeys;
+                if (!isUnnumbered) _lastRequestNumber++;
+                var number = isUnnumbered ? 0 : _lastRequestNumber;
                 effects.Send(view.Members, OrderFor(request, each.Id, number));
             }
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
@@ -115,15 +117,8 @@ internal sealed class OperatorRequests(
 
         Invariant.That(!isDecision || request.Once == "" || decisions.HasAccepted(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return isDecision;
-        // The members that must report that they have applied the command. A repetition waits for the same members as
-        // the original.
-
-        var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
-        {
-            OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
-            OperatorAction.Refresh or OperatorAction.Reload => view.Members,
-            _ => resources.Aggregate(NodeSet.Empty, (all, each) => all | reports.Table.FailedOn(each.Index)),
-        };
+        // A repetition waits for the same members as the original.
+        var asked = isToBeDone && !isKept ? FindMembersToAwait() : first?.Asked ?? NodeSet.Empty;
         // Members apply requests in order, so it is enough to wait for the last one.
         var subject = resources is [.., var last] ? last.Id : request.Subject;
         _unconfirmed.Add(new Unconfirmed(from, request.Id, subject, request.Action)
@@ -136,6 +131,14 @@ internal sealed class OperatorRequests(
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _acceptedUpTo[from.Index]);
         return isDecision;
+
+        // Returns the members that must report that they have applied the command.
+        NodeSet FindMembersToAwait() => request.Action switch
+        {
+            OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
+            OperatorAction.Refresh or OperatorAction.Reload => view.Members,
+            _ => resources.Aggregate(NodeSet.Empty, (all, each) => all | reports.Table.FailedOn(each.Index)),
+        };
     }
 
     /// <summary>Notes from a member's report whether it has applied a request, such as a cleanup.</summary>
@@ -148,6 +151,7 @@ internal sealed class OperatorRequests(
                 each.Asked -= from;
     }
 
+    /// <summary>Whether a member's status shows that the requested action has taken effect there.</summary>
     private static bool HasHeard(OperatorAction action, in ResourceStatus status) => action switch
     {
         OperatorAction.Restart => status.Demands != OnFail.Ignore || !status.State.IsRunning(),
@@ -162,7 +166,7 @@ internal sealed class OperatorRequests(
         _ => new ForgetFailures(request.View, id, request.Action == OperatorAction.Refresh, number),
     };
 
-    /// <summary>Confirms what has been done, if no crash can undo it.</summary>
+    /// <summary>Confirms each executed command to its sender, once no crash can undo it.</summary>
     public void ConfirmKept(Effects effects)
     {
         if (_unconfirmed.Count == 0 || !reports.AreComplete) return;
@@ -175,6 +179,7 @@ internal sealed class OperatorRequests(
         _unconfirmed.RemoveAll(each => each.IsDone(isKept));
     }
 
+    /// <summary>Stores the idempotency keys of the commands that all awaited members have applied.</summary>
     private void KeepKeys(Effects effects)
     {
         if (!view.IsCoordinator) return;
@@ -214,6 +219,7 @@ internal sealed class OperatorRequests(
         /// <summary>The command or its key is part of the operator state.</summary>
         public bool IsInState { get; init; }
 
+        /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
         public bool WasSoAlready { get; init; }
 
         public bool IsDone(bool isStateKept) => Asked.IsEmpty && Once == "" && (isStateKept || !IsInState);

@@ -17,13 +17,13 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     private Plan? _plan;
     private ActionLimits? _limits;
 
-    /// <summary>The members were asked, and not all have reported yet.</summary>
+    /// <summary>Whether the members' reports were requested, and not all have arrived yet.</summary>
     public bool IsGathering { get; private set; }
 
     /// <summary>The number of times that this node has begun to request reports from all members.</summary>
     public long Rounds { get; private set; }
 
-    /// <summary>Every member of the view has reported.</summary>
+    /// <summary>Whether every member of the view has reported.</summary>
     public bool IsWhole => Reports.AreComplete;
 
     /// <summary>The members' reports that this node has received so far.</summary>
@@ -113,6 +113,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         ReportOnceWhole(effects);
     }
 
+    /// <summary>Returns what keeps the group from running, or why this node cannot know that.</summary>
     public Obstacle ObstacleOf(ResourceGroup group)
     {
         Invariant.That(view.Configuration.Groups[group.Index] == group);
@@ -132,8 +133,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     }
 
     /// <summary>
-    /// Like <c>WhyNotRunning</c>, but empty for a group that should be stopped, and not empty for one that does not run
-    /// where it was moved.
+    /// Like <see cref="WhyNotRunning"/>, but empty for a group that should be stopped, and not empty for one that does
+    /// not run where it was moved.
     /// </summary>
     public string WhyNotAsWanted(ResourceGroup group)
     {

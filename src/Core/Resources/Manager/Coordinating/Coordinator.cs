@@ -73,8 +73,10 @@ internal sealed class Coordinator
 
     public OrderedActions Actions { get; }
 
+    /// <summary>Decides when a node that dropped out of the view may be fenced.</summary>
     public MissingNodes Missing { get; }
 
+    /// <summary>Decides whether planning must wait for the replicated state to catch up.</summary>
     public StateWait State { get; }
 
     public Confinement Confined { get; }
@@ -94,6 +96,7 @@ internal sealed class Coordinator
 
     public DepartureGrants Grants { get; }
 
+    /// <summary>The nodes whose daemons have ended and left their resources running.</summary>
     public NodeSet Detached => _fencing.Detached.Nodes & Configuration.AllNodes;
 
     public OperatorRequests Requests { get; }
@@ -121,10 +124,11 @@ internal sealed class Coordinator
     /// <summary>Nodes that this coordinator wants fenced.</summary>
     public NodeSet FencingWanted { get; private set; }
 
-    /// <summary>Everything that can run does, and nothing is under way.</summary>
+    /// <summary>Whether everything that can run does, and no action is in progress.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
         && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay && !Reprobes.IsUnderWay;
 
+    /// <summary>Whether the replicated state is current enough to plan with.</summary>
     private StateCurrency Currency => State.Judge(_attributes.Tickets.AreKnown);
 
     private Standings Standings => _view.Standings.Current;
@@ -316,7 +320,7 @@ internal sealed class Coordinator
         if ((Currency, State.CatchingUp) != before) InvalidatePlan();
     }
 
-    /// <summary>Something that the plan depends on has changed.</summary>
+    /// <summary>Marks the plan as outdated, because one of its inputs has changed.</summary>
     public void InvalidatePlan() => _isPlanOutdated = true;
 
     /// <summary>Called at the end of each step, so that one plan is made from all that the step has changed.</summary>
@@ -372,9 +376,9 @@ internal sealed class Coordinator
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
-            if (Peers.MayBegin(action, Plan, effects)
-                && Actions.TryOrder(action, effects, Peers.UpdateOf(action.Resource)))
-                History?.Add(action, Configuration, Plan, effects);
+            if (!Peers.MayBegin(action, Plan, effects)) continue;
+            var isSent = Actions.TryOrder(action, effects, Peers.UpdateOf(action.Resource));
+            if (isSent) History?.Add(action, Configuration, Plan, effects);
         }
 
         if (Actions.Count > 0) _askAgain.Arm(effects);
@@ -467,6 +471,7 @@ internal sealed class Coordinator
         if (_view.Current is { } view) effects.Send(view.Coordinator, Report(view.Id));
     }
 
+    /// <summary>Records a reported status, and updates the progress of the pending action on that resource.</summary>
     private void Absorb(NodeId node, int resource, in ResourceStatus status, bool refused)
     {
         Invariant.That(_view.IsHead && _view.Members.Contains(node));
@@ -481,6 +486,7 @@ internal sealed class Coordinator
         if (_decisions.Spread(effects)) _askAgain.Arm(effects);
     }
 
+    /// <summary>Tells the fencing component which nodes to fence. An empty set withdraws the request.</summary>
     private void Want(NodeSet targets, in Situation situation, Effects effects)
     {
         var reason = FencingNeed.Describe(situation, targets);

@@ -5,15 +5,16 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>The status that every component implementing the part <c>manager</c> provides for its node.</summary>
+/// <summary>
+/// The component that decides where resources run (the part <c>manager</c>). It exposes the cluster's status as its
+/// node knows it, and predicts the effects of changes.
+/// </summary>
 public interface IManager : IComponent
 {
-    /// <summary>Whether this node decides for the others now.</summary>
+    /// <summary>Whether this node is currently the coordinator.</summary>
     bool IsCoordinator { get; }
 
-    /// <summary>
-    /// Everything that can run does, and nothing is under way: the state to which a healthy cluster comes.
-    /// </summary>
+    /// <summary>Whether everything that can run does, and no action is in progress.</summary>
     bool IsStable { get; }
 
     /// <summary>
@@ -31,7 +32,9 @@ public interface IManager : IComponent
     /// <summary>The operators' decisions, including moves and bans, as far as this node knows them.</summary>
     OperatorState Decisions { get; }
 
-    /// <summary>The cluster as it is now; null without quorum, or if <see cref="KnowsAll"/> is false.</summary>
+    /// <summary>
+    /// The current cluster as input for the scheduler; null without quorum, or if <see cref="KnowsAll"/> is false.
+    /// </summary>
     SchedulerInput? Description { get; }
 
     /// <summary>
@@ -51,7 +54,8 @@ public interface IManager : IComponent
     bool IsChanging(int group);
 
     /// <summary>
-    /// A clause for an operator: why the group does not run, or not where it was moved to. Empty if all is as wanted.
+    /// Returns a phrase for an operator that explains why the group does not run, or not on the node to which it was
+    /// moved. Empty if it runs as requested.
     /// </summary>
     string WhyNotAsWanted(int group);
 
@@ -62,8 +66,8 @@ public interface IManager : IComponent
     IReadOnlyList<PlaceVerdict> WeighPlaces(int group);
 
     /// <summary>
-    /// What the cluster would do if an operator gave that command, step by step. Null without quorum, or if this node
-    /// does not know what every member runs.
+    /// Predicts the steps that would follow an operator's command. Null without quorum, or if this node does not know
+    /// what every member runs.
     /// </summary>
     /// <param name="subject">The group or resource that the command is about, if it is about one.</param>
     IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject);

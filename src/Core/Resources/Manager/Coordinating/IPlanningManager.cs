@@ -16,6 +16,6 @@ internal interface IPlanningManager : IManager
     /// <summary>Whether this node has completed its departure from the cluster.</summary>
     bool HasLeft { get; }
 
-    /// <inheritdoc cref="Readiness.GivenUp"/>
+    /// <summary>The nodes that a recovery has declared lost, and that are not known to be back.</summary>
     NodeSet GivenUp { get; }
 }

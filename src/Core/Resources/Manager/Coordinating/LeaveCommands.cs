@@ -49,6 +49,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         effects.Raise(new LeaveProposed(request.MayBeVetoed, timeout));
     }
 
+    /// <summary>Leaves because the coordinator reports that an operator has locked this node out.</summary>
     public void OnLockedOut(NodeId from, LockedOut locked, Effects effects)
     {
         if (!view.IsFromCoordinator(from, locked.View) || coordinator.Departure.IsLeaving) return;
@@ -56,6 +57,10 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         LeaveUnasked(effects);
     }
 
+    /// <summary>
+    /// Leaves because the quorum is about to end. The daemon restarts afterwards, unless a leave without a restart has
+    /// already been proposed to the clients.
+    /// </summary>
     public void OnQuorumEnding(NodeId from, QuorumEnding ending, Effects effects)
     {
         if (!view.IsFromCoordinator(from, ending.View) || coordinator.Departure.IsLeaving) return;
@@ -120,6 +125,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
             effects.Send(from, new MemberStays(call.View, call.Number));
     }
 
+    /// <summary>Passes the clients' decision on to the senders, and begins to leave unless it is a veto.</summary>
     public void OnDecided(LeaveDecided decided, Effects effects)
     {
         Invariant.That(!coordinator.Departure.IsLeaving);
@@ -140,13 +146,14 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     private bool ShouldRestart() =>
         coordinator.Departure.Restarts || !(_asksClients || coordinator.Departure.IsLeaving);
 
+    /// <summary>A sender's leave command, and the veto that it has received (empty for none).</summary>
     private sealed record Order(NodeId From, ViewId View, long Id)
     {
         public string Veto { get; set; } = "";
     }
 }
 
-/// <summary>Another component has found that this node must leave.</summary>
+/// <summary>Raised by another component that has found that this node must leave the cluster.</summary>
 internal sealed record LeaveRequired : Event;
 
 /// <summary>This node must leave, and no coordinator can move its resources.</summary>
