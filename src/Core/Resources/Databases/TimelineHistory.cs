@@ -2,11 +2,17 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>A timeline and its ancestors, each with the position at which this history leaves it.</summary>
+/// <summary>
+/// The history of a database copy's write-ahead log (WAL): its current timeline and that timeline's ancestors.
+/// <see cref="UpstreamRules"/> compares two histories to find out whether a standby has diverged.
+/// </summary>
+/// <param name="Ends">For each timeline, oldest first: the position at which this history leaves it.</param>
 internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
 {
+    /// <summary>The end of the WAL on the current timeline.</summary>
     public WalPosition End => Ends[^1];
 
+    /// <summary>The most recent timeline switches. The last entry of the history is its end, and no switch.</summary>
     public TimelineForks LastForks => new([.. Ends.SkipLast(1).TakeLast(TimelineForks.Capacity)]);
 
     /// <summary>Returns the LSN from which this history has WAL that the other lacks, or null if it has none.</summary>

@@ -20,7 +20,7 @@ internal static class UpstreamRules
     /// </summary>
     private static readonly TimeSpan LaterSilence = TimeSpan.FromSeconds(30);
 
-    /// <summary>The next step towards a stream from that node; null if there is none to take now.</summary>
+    /// <summary>Returns the next step towards streaming from the upstream, or null if the standby must wait.</summary>
     public static CopyStep? Follow(CopyInput input, DatabaseState state, NodeId upstream)
     {
         var local = input.Local;
@@ -29,14 +29,17 @@ internal static class UpstreamRules
         // Detach after a silence, because the upstream may have removed WAL or changed its address, and only a final
         // position can be checked again.
         if (details.IsAttached)
-            return details.Silence > (details.HasFailedToStream ? LaterSilence : FirstSilence)
-                ? new CopyStep.Detach()
-                : null;
+        {
+            var silenceLimit = details.HasFailedToStream ? LaterSilence : FirstSilence;
+            return details.Silence > silenceLimit ? new CopyStep.Detach() : null;
+        }
+
         // Wait for a final position. Also wait while the replay process is stalled, because that process starts the
         // stream, and is restarted only while the standby is detached.
         if (!local.IsFinal || details.Stall > TimeSpan.Zero || details.History is not { } own) return null;
 
-        // Commits wait for the first standby, and one that ends where the new timeline begins needs no check.
+        // Commits wait for the first standby, so skip the check if its WAL ends exactly where the primary's new
+        // timeline begins.
         var primary = state.Serving is { } serving && serving.Node == upstream ? serving.Copy : null;
         if (!details.HasFailedToStream && primary?.Forks is { Ends: [.., var fork] } && fork == own.End)
             return new CopyStep.Attach();
@@ -47,7 +50,8 @@ internal static class UpstreamRules
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
         if (step is CopyStep.Reject { Fork: null } && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
-        return step ?? (details.SinceCheck < CheckPause ? null : new CopyStep.Check());
+        if (step is not null) return step;
+        return details.SinceCheck < CheckPause ? null : new CopyStep.Check();
     }
 
     /// <summary>

@@ -43,7 +43,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         get
         {
             if (off is not { IsQuorate: true, View: { } view, HaveAllNoticed: true }) yield break;
-            foreach (var node in Cluster.AllNodes - view.Nodes - off.KnownOff - off.Detachments.Away.Nodes)
+            var lostNodes = Cluster.AllNodes - view.Nodes - off.KnownOff - off.Detachments.Away.Nodes;
+            foreach (var node in lostNodes)
                 if (Cluster.WatchdogOf(node) is { } device && WhyNoProof(node, device) is { } why)
                     yield return NoProof.About(Cluster.NameOf(node), device.Id, why);
         }
@@ -51,7 +52,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     private ClusterConfiguration Cluster => off.Configuration;
 
-    /// <summary>The remote nodes whose files this member compares.</summary>
+    /// <summary>The remote nodes whose configured watchdog this member compares with its own cluster file.</summary>
     private NodeSet WatchedRemoteNodes =>
         _level >= FeatureLevel.RemoteWatchdogs && Cluster.MemberNodes.Contains(off.Self)
             ? Cluster.RemoteNodes.Where(node => Cluster.WatchdogOf(node) is not null)
@@ -110,6 +111,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         Notify(effects);
     }
 
+    /// <summary>Merges the facts in a member's notice into this node's own, and stores the changes.</summary>
     public void OnNotice(NodeId from, WatchdogNotice notice, Effects effects)
     {
         _notices[from.Index] = notice;
@@ -184,7 +186,9 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private bool CompareFile(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
         var hasChanged = false;
-        foreach (var node in _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node))
+        // Include the nodes that have a fact but are no longer configured.
+        var nodes = _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node);
+        foreach (var node in nodes)
         {
             var known = Of(node);
             var terms = WatchdogTerms.Of(Cluster.WatchdogOf(node));

@@ -24,7 +24,9 @@ internal sealed partial record DetachRecord(
     public override ulong Key => Fact.Node.Index;
 }
 
-/// <summary>The sender is going to end its daemon, and to leave its resources in these states.</summary>
+/// <summary>
+/// Announces that the sender is about to detach: it ends its daemon, and leaves its resources in these states.
+/// </summary>
 [Wire(5, 10), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachAnnounced(
     ViewId View, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Message
@@ -32,16 +34,16 @@ internal sealed partial record DetachAnnounced(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The sender has stored the announcement while it was in that view.</summary>
+/// <summary>Acknowledges a <see cref="DetachAnnounced"/>, which the sender has stored in the given view.</summary>
 [Wire(5, 11), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachStored(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>All members of that view have stored that this node detaches.</summary>
-/// <param name="IsByMajority">Every later quorum will know it, so the watchdog may be stopped.</param>
+/// <summary>Raised on a detaching node once all members of the view have stored its announcement.</summary>
+/// <param name="IsByMajority">Every later quorum will know of the detach, so the watchdog may be stopped.</param>
 internal sealed record DetachRecorded(ViewId View, bool IsByMajority) : Event;
 
-/// <summary>This node is back after detaching, and can be fenced like any other.</summary>
+/// <summary>Raised when this node is back after detaching, and can again be fenced like any other.</summary>
 internal sealed record Reattached : Event;

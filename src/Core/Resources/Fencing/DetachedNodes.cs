@@ -34,10 +34,12 @@ internal sealed class DetachedNodes
 
     public IReadOnlyList<DetachRecord> Records { get; }
 
-    public ResourceState StateOf(NodeId node, string resource) =>
-        _states.ElementAtOrDefault(node.Index)?.TryGetValue(resource, out var state) == true
-            ? state
-            : ResourceState.Unknown;
+    /// <summary>Returns the state in which the node left the resource, or <c>Unknown</c> if it reported none.</summary>
+    public ResourceState StateOf(NodeId node, string resource)
+    {
+        var states = _states.ElementAtOrDefault(node.Index);
+        return states is not null && states.TryGetValue(resource, out var state) ? state : ResourceState.Unknown;
+    }
 
     /// <summary>Whether the node has reported that it leaves the resource behind, healthy or not.</summary>
     public bool IsActiveOn(NodeId node, string resource) =>

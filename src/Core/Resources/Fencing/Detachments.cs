@@ -113,6 +113,7 @@ internal sealed class Detachments(OffKnowledge off)
         Announce(view.Nodes, effects);
     }
 
+    /// <summary>Stores those of a peer's detach facts that are newer than the ones that this node has.</summary>
     public void Learn(IReadOnlyList<DetachFact> facts, Effects effects)
     {
         if (facts.Count == 0 || off.View is not { Level: >= FeatureLevel.Detaching }) return;
@@ -145,6 +146,10 @@ internal sealed class Detachments(OffKnowledge off)
         effects.Send(from, new DetachStored(view.Id));
     }
 
+    /// <summary>
+    /// Counts a member's acknowledgement of this node's announcement, and raises <see cref="DetachRecorded"/> once all
+    /// members have sent one.
+    /// </summary>
     private void OnStored(NodeId from, View view, Effects effects)
     {
         var storedBefore = _stored.View == view.Id ? _stored.By : NodeSet.Empty;

@@ -3,17 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides when the kernel's DLM may recover from a node (paper 4.8.2). docs/internals/kernel-dlm.md has the argument.
+/// Answers a client's <see cref="AskDlmRecovery"/>: decides whether the kernel's distributed lock manager (DLM) may
+/// recover the locks of a node (paper 4.8.2). docs/internals/kernel-dlm.md explains why the rules are safe.
 /// </summary>
 internal static class DlmRecovery
 {
     public static DlmRecoveryTold Decide(AskDlmRecovery request, OffKnowledge off, Effects effects)
     {
         var cluster = off.Configuration;
-        // A node that left cleanly has released its locks only if the DLM is managed as a resource.
-        var refusal = !KernelDlm.IsUsedBy(cluster) ? $"no resource has the agent {KernelDlm.Agent}; add one as a clone"
-            : cluster.RemoteNodes.Contains(off.Self) ? "the kernel's DLM cannot run on a remote node; ban it here"
-            : KernelDlm.ObjectionTo(cluster);
+        var refusal = FindRefusal(off);
         if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
         var isAllKnown = off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes);
@@ -37,5 +35,15 @@ internal static class DlmRecovery
         if (request.Fence == incarnation && mayFence)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));
         return response with { Member = incarnation };
+    }
+
+    /// <summary>Returns why the DLM must not run on this node, or null if it may.</summary>
+    private static string? FindRefusal(OffKnowledge off)
+    {
+        var cluster = off.Configuration;
+        // A node that left cleanly has released its locks only if the DLM is managed as a resource.
+        if (!KernelDlm.IsUsedBy(cluster)) return $"no resource has the agent {KernelDlm.Agent}; add one as a clone";
+        if (cluster.RemoteNodes.Contains(off.Self)) return "the kernel's DLM cannot run on a remote node; ban it here";
+        return KernelDlm.ObjectionTo(cluster);
     }
 }

@@ -28,7 +28,8 @@ internal static class FenceAnnouncements
     {
         Invariant.That(entry.Attempt >= 0);
         var target = NameOf(entry.Target, configuration);
-        // At protocol level 1, only the duration distinguishes two attempts with the same number.
+        // The event's id identifies the attempt. At protocol level 1 an entry has no id, so only the duration
+        // distinguishes two attempts with the same number.
         var id = string.Create(
             CultureInfo.InvariantCulture,
             $"{entry.Coordinator.Index}.{entry.Target.Index}.{entry.Attempt}."

@@ -123,5 +123,6 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
         return null;
     }
 
+    /// <summary>The number of the current try, counted from zero.</summary>
     private int Turn => Math.Max(Number - 1, 0);
 }

@@ -6,8 +6,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The coordinator's side of fencing (paper 4.4.3). It keeps one attempt for each node that must be fenced. For each
-/// try it sends a fence request (an "order") to an executing member and waits for the result. After a failure it backs
-/// off and retries with other members and devices in turn, until the node is confirmed off or no longer needs fencing.
+/// try it sends a fence request to an executing member and waits for the result. After a failure it backs off and
+/// retries with other members and devices in turn, until the node is confirmed off or no longer needs fencing.
 /// </summary>
 internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterConfiguration configuration)
 {
@@ -102,6 +102,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         effects.Raise(new NodesBarred(barred));
     }
 
+    /// <summary>Replaces the set of nodes that the resource manager wants fenced.</summary>
     public void OnWanted(Instant now, FenceWanted wanted, Effects effects)
     {
         Invariant.That(configuration.AllNodes.Contains(wanted.Targets));
@@ -204,6 +205,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         effects.After(configuration.Timing.Token, new FenceDue(attempt.Target, attempt.Id));
     }
 
+    /// <summary>Ends the try that the executing member's reply belongs to. An outdated reply is ignored.</summary>
     public void OnExecuted(Instant now, NodeId from, FenceExecuted executed, Effects effects)
     {
         foreach (var attempt in _attempts)
@@ -272,6 +274,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             ? order
             : null;
 
+    /// <summary>Creates the attempt against a target, and runs its first try at once or after its delay.</summary>
     private void Begin(Instant now, NodeId target, Effects effects)
     {
         Invariant.That(_attempts[target.Index] is null && NeedsFencing(target));
@@ -279,6 +282,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         _attempts[target.Index] = attempt;
         var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
         if (Wanted.Contains(target)) delay += _delay;
+        // In a pair, one node waits before it fences its lost peer, so that the two do not fence each other.
         if (OrderFor(target) is null && off.View?.Contains(target) == false)
             delay += PairLead.For(target, configuration);
         if (OrderFor(target) is null && _joinsUntil[target.Index] is { } until && until > now + delay)
@@ -287,6 +291,10 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         else Execute(now, attempt, effects);
     }
 
+    /// <summary>
+    /// Runs the next try: chooses a level and an executing member, and sends the fence request. The attempt is dropped
+    /// if it is no longer needed, and the try is postponed while this node is impaired.
+    /// </summary>
     private void Execute(Instant now, FenceAttempt attempt, Effects effects)
     {
         Invariant.That(_attempts[attempt.Target.Index] == attempt && !attempt.IsExecuting);
@@ -376,6 +384,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         effects.After(pause, new FenceDue(attempt.Target, attempt.Id));
     }
 
+    /// <summary>Returns the attempt against the target, or null unless its current try has the given id.</summary>
     private FenceAttempt? Current(NodeId target, ulong id) =>
         _attempts[target.Index] is { } attempt && attempt.Id == id ? attempt : null;
 

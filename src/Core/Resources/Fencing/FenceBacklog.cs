@@ -40,6 +40,7 @@ internal sealed class FenceBacklog
         _last = record.Sequence;
     }
 
+    /// <summary>Submits the oldest entry to the log, unless an entry is already on its way there.</summary>
     public void Offer(ClusterConfiguration configuration, Effects effects)
     {
         if (_given > 0 || _records is not [var next, ..]) return;
@@ -48,6 +49,7 @@ internal sealed class FenceBacklog
         effects.Raise(FenceAnnouncements.Of(next.Entry, configuration));
     }
 
+    /// <summary>Removes the submitted entry, which the log has now stored.</summary>
     public void OnEntered(Effects effects)
     {
         Invariant.That(_given > 0 && _given <= _last);

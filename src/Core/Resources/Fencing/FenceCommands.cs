@@ -65,19 +65,24 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         return null;
     }
 
+    /// <summary>
+    /// Handles an agent's request to have this node fenced. The request must name the current incarnation; otherwise
+    /// the answer tells the caller which one that is.
+    /// </summary>
     public void OnTerminate(TerminateNode request, Effects effects)
     {
         var incarnation = off.View?.LastLifeOf(off.Self);
-        var refusal = configuration.LevelsOf(off.Self).Count == 0 ? "no fence device reaches this node"
-            : (configuration.MemberNodes - off.Self).IsEmpty ? "there is no other node that could fence this one"
-            : off.View is null ? "this node has just started; try again in a moment"
-            : off.View.Level < FeatureLevel.FenceCommands ? "a member runs an older release, which lacks this command"
-            : null;
-        if (refusal is not null || request.Life != incarnation)
+        if (FindTerminationRefusal() is { } refusal)
         {
-            effects.Answer(request.Call, refusal is null
-                ? new NodeFenced(FenceOutcome.Failed, $"name the incarnation of this node: {incarnation}", incarnation)
-                : new NodeFenced(FenceOutcome.Failed, refusal));
+            effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, refusal));
+            return;
+        }
+
+        if (request.Life != incarnation)
+        {
+            effects.Answer(
+                request.Call,
+                new NodeFenced(FenceOutcome.Failed, $"name the incarnation of this node: {incarnation}", incarnation));
             return;
         }
 
@@ -128,6 +133,17 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
                 view.Coordinator, new FenceOrdered(view.Id, order.Target, order.Incarnation, order.Request.Operator));
     }
 
+    /// <summary>Returns why this node cannot ask the others to fence it, or null if it can.</summary>
+    private string? FindTerminationRefusal()
+    {
+        if (configuration.LevelsOf(off.Self).Count == 0) return "no fence device reaches this node";
+        if ((configuration.MemberNodes - off.Self).IsEmpty) return "there is no other node that could fence this one";
+        if (off.View is not { } view) return "this node has just started; try again in a moment";
+        if (view.Level < FeatureLevel.FenceCommands) return "a member runs an older release, which lacks this command";
+        return null;
+    }
+
+    /// <summary>Returns why an operator's command is refused, or null if it is valid.</summary>
     private string? Objection(FenceNode request)
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
@@ -175,5 +191,6 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         if (_waiting.Remove(order)) effects.Answer(order.Request.Call, new NodeFenced(outcome, why));
     }
 
+    /// <summary>A fence command whose client is waiting for the answer.</summary>
     private sealed record Order(ulong Number, FenceNode Request, NodeId Target, ulong Incarnation);
 }

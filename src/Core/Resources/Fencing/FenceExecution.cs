@@ -6,13 +6,14 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>The result of a fence request that this node has executed, successfully or not.</summary>
+/// <param name="At">The wall-clock time of the last device's reply; zero if there was none.</param>
 internal sealed record FenceResult(
     FenceExecute Order, NodeId Coordinator, FenceOutcome Outcome, TimeSpan Took, string Text, long At);
 
 /// <summary>
 /// The executing member's side of fencing: runs each try with the devices of one level. First the level's heuristics
-/// ("guards") must succeed. Then all switches are asked to turn the node off. When all report success, those that can
-/// show a state are queried to verify it. If a reply is missing, the result is unknown. For a watchdog or a poison
+/// (<c>Guards</c>) must succeed. Then all switches are asked to turn the node off. When all report success, those that
+/// can show a state are queried to verify it. If a reply is missing, the result is unknown. For a watchdog or a poison
 /// pill, this class waits until the target has certainly reset itself.
 /// </summary>
 internal sealed class FenceExecution(
@@ -21,7 +22,8 @@ internal sealed class FenceExecution(
     // A node has at most a few dozen peers, so more concurrent calls than this would mean a faulty coordinator.
     private const int MaxCalls = NodeSet.Capacity * FencingLevel.MaxDevices;
 
-    // One extra step, because the first step may have begun before all members were in the view.
+    // The number of steps to wait for a watchdog. It has one extra, because the first step may have begun before all
+    // members were in the view.
     private const int WholeWait = WatchdogTimes.Steps + 1;
 
     private const string WatchdogStopped = "the node has detached, so its watchdog is stopped; start Ocf there, or "
@@ -46,7 +48,7 @@ internal sealed class FenceExecution(
     {
         foreach (var other in _calls.Values)
             if (other.Running.Order.Id == order.Id)
-                return null;
+                return null; // A duplicate of a request that is in progress.
         var level = configuration.LevelsOf(order.Target).FirstOrDefault(each => each.Id == order.Device);
         var running = new Running(order, coordinator, level, now);
         if (level is null || _calls.Count + level.Devices.Count > MaxCalls)
@@ -163,6 +165,7 @@ internal sealed class FenceExecution(
         return null;
     }
 
+    /// <summary>Sends the off request to a device whose precheck did not show the path as cut.</summary>
     private FenceResult? OnStillOpen(Instant now, Call call, OffKnowledge off, Effects effects)
     {
         if (!call.Running.IsStillOrdered(off, now))
@@ -194,7 +197,8 @@ internal sealed class FenceExecution(
         // off, every incarnation that was known before the first query has ended. This holds only if every device
         // answers the query.
         var order = running.Order;
-        if (running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Switches.Count)
+        var queriesEverySwitch = running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Switches.Count;
+        if (queriesEverySwitch)
             running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
         AskAll(running, PowerAction.Status, effects);
         return null;
@@ -209,9 +213,11 @@ internal sealed class FenceExecution(
     {
         Invariant.That(running is { Open: 0, Level: not null });
         foreach (var device in running.Level.Devices)
-            if (running.ToSwitchOn.Contains(device))
-                effects.Ask(
-                    new PowerCall(++_nextCall, device, running.Order.Target, PowerAction.On, device.Timeout));
+        {
+            if (!running.ToSwitchOn.Contains(device)) continue;
+            _nextCall++;
+            effects.Ask(new PowerCall(_nextCall, device, running.Order.Target, PowerAction.On, device.Timeout));
+        }
     }
 
     /// <summary>
@@ -268,7 +274,8 @@ internal sealed class FenceExecution(
         var isPrecheck = running is { Guards.Count: 0, Resumes: true };
         foreach (var device in devices)
         {
-            var id = ++_nextCall;
+            _nextCall++;
+            var id = _nextCall;
             var isToWait = device.IsPoisonPill && action == PowerAction.Off;
             _calls.Add(id, new Call(running, device, isToWait, IsPrecheck: isPrecheck));
             var steps = action == PowerAction.Off ? WholeWait : 0;
@@ -304,6 +311,7 @@ internal sealed class FenceExecution(
     private readonly record struct Call(
         Running Running, FencingDevice Device, bool IsToWait, ulong Pill = 0, bool IsPrecheck = false);
 
+    /// <summary>The state of one try that this node is executing.</summary>
     private sealed class Running(FenceExecute order, NodeId coordinator, FencingLevel? level, Instant since)
     {
         public FenceExecute Order { get; set; } = order;
@@ -326,6 +334,7 @@ internal sealed class FenceExecution(
         /// </summary>
         public bool Resumes => ChecksEachAlone && Order.Attempt > 1;
 
+        /// <summary>The current phase: <c>Off</c> while fencing, and <c>Status</c> while verifying.</summary>
         public PowerAction Action { get; set; }
 
         /// <summary>The view in which the wait for a watchdog is being counted.</summary>
@@ -334,9 +343,10 @@ internal sealed class FenceExecution(
         /// <summary>The heuristics of the level; empty once all have succeeded.</summary>
         public List<FencingDevice> Guards { get; } = [];
 
-    /// <summary>The switches that still need the off request or its verification.</summary>
+        /// <summary>The switches that still need the off request or its verification.</summary>
         public List<FencingDevice> ToAsk { get; } = [];
 
+        /// <summary>The switches that power the node on again after the confirmation.</summary>
         public List<FencingDevice> ToSwitchOn { get; } = [];
 
         /// <summary>The number of devices that have yet to reply.</summary>
@@ -354,6 +364,7 @@ internal sealed class FenceExecution(
             && now - since < Level?.AttemptTimeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
 
+        /// <summary>Whether this node still has quorum, and the request is still valid in the current view.</summary>
         public bool IsStillOrdered(OffKnowledge off, Instant now) =>
             off is { IsQuorate: true, View: { } view } && (view.Id == View || ContinuesIn(view, now));
 

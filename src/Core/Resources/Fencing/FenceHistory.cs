@@ -27,17 +27,19 @@ public static class FenceHistory
             where !entered.Any(each => each.Publisher == update.Id)
             select update.Text;
         Invariant.That(entered.Count <= Topics.MaxEvents);
-        return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).SelectMany(Read)];
+        var lines = entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown);
+        return [.. lines.SelectMany(Read)];
     }
 
     /// <summary>
-    /// Parses a history line. Returns nothing if it is malformed, which can happen because a peer supplies the device
-    /// name.
+    /// Parses a history line into an array of one element. The array is empty if the line is malformed, which can
+    /// happen because a peer supplies the device name.
     /// </summary>
     internal static FenceLine[] Read(string line)
     {
         // FenceAnnouncements writes the line as eight NAME=value fields, followed by two with quoted texts. Names
-        // contain no spaces, and texts contain no quotes.
+        // contain no spaces, and texts contain no quotes. The fields are, in this order:
+        // at target outcome by device attempt ms coordinator text="..." why="..."
         const int partCount = 5, fieldsBeforeFirstQuote = 9;
         var parts = line.Split('"');
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];

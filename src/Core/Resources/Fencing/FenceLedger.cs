@@ -15,7 +15,7 @@ public sealed class FenceLedger(NodeSet configured)
     private OffFact?[] _facts = new OffFact?[configured.IndexLimit];
     private OffFact[]? _known;
 
-    /// <summary>All facts, also those out of date.</summary>
+    /// <summary>The newest fact about each node, even if the node has started another incarnation since.</summary>
     public IReadOnlyList<OffFact> Facts
     {
         get

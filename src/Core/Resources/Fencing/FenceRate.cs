@@ -10,13 +10,14 @@ namespace Ocf.Resources;
 internal sealed class FenceRate(int nodes)
 {
     /// <summary>A node is unsteady once it has been fenced this often within the window.</summary>
-
     public const int Most = 3;
 
     public static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
     // The times of each node's recent fencings; null if it has none.
     private Queue<Instant>?[] _times = new Queue<Instant>?[nodes];
+
+    // By node: the last incarnation whose fencing was counted.
     private ulong[] _incarnations = new ulong[nodes];
 
     /// <summary>The nodes that were fenced too often within the window.</summary>

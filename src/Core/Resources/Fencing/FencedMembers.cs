@@ -36,6 +36,7 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
         return new FencedMembers(unaware, view.Level < FeatureLevel.StorageRestarts ? youngest : NodeSet.Empty);
     }
 
+    /// <summary>Whether some device fences the node without cutting its power.</summary>
     private static bool MayRunOn(NodeId node, ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 }

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// The fencing component (paper 4.4.3). For each node that the resource manager wants fenced, the coordinator of a
 /// quorate view asks a member to cut its power, and tries other members and devices in turn until one confirms it. A
 /// confirmation is persisted and sent to every member. This class routes events to <c>FenceAttempts</c> (the
-/// coordinator's side), <c>FenceExecution</c> (the executing member's side), <c>OffKnowledge</c> (which nodes are off)
-/// and smaller helpers.
+/// coordinator's side), <c>FenceExecution</c> (the executing member's side), <c>OffKnowledge</c> (the view, and which
+/// nodes are off) and smaller helpers.
 /// </summary>
 /// <remarks>
 /// The attempt against a target first waits for the delay that decides a race between two halves, and then executes. It
@@ -68,6 +68,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private readonly RebootLimit _reboots;
     private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
+
     // The configuration with the device settings of a change that is still waiting; null if there is none.
     private ClusterConfiguration? _corrected;
 
@@ -103,8 +104,11 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     public string Reason => _attempts.Reason;
 
     IEnumerable<Finding> IInspected.Findings => _off.Watchdogs.Findings
-        .Concat(_orders.Findings).Concat(_reboots.Findings).Concat(_admission.Findings(Pending))
-        .Concat(_attempts.Impaired.Findings(Pending)).Concat(FencingGaps.Of(_self, _configuration));
+        .Concat(_orders.Findings)
+        .Concat(_reboots.Findings)
+        .Concat(_admission.Findings(Pending))
+        .Concat(_attempts.Impaired.Findings(Pending))
+        .Concat(FencingGaps.Of(_self, _configuration));
 
     /// <summary>The nodes in <see cref="KnownOff"/> that were fenced, as opposed to having left cleanly.</summary>
     internal NodeSet Fenced => _off.Fenced;
@@ -453,6 +457,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         }
     }
 
+    /// <summary>Whether the notice says that the running incarnation of this node was fenced.</summary>
     private bool IsAboutThisIncarnation(OffNotice notice) =>
         notice.Facts.Any(fact =>
             fact is (var of, var incarnation, OffReason.Fenced) && of == _self && incarnation >= _incarnation);
@@ -508,6 +513,10 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         }
     }
 
+    /// <summary>
+    /// Reports the result of a try, if there is one. A confirmation may first be held, until the devices have shown
+    /// that this node is not fenced itself.
+    /// </summary>
     private void Conclude(Instant now, FenceResult? result, Effects effects)
     {
         var isHeld = result is { Outcome: FenceOutcome.Confirmed }

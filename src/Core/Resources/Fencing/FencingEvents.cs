@@ -7,12 +7,15 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Sent by the resource manager of the coordinator: which nodes must be fenced, the whole set each time. A node that is
-/// no longer in the set is left alone, unless its power switch is already at work.
+/// Raised by the coordinator's resource manager with the complete set of nodes that must be fenced. A node that is no
+/// longer in the set is not fenced, unless the request to its power switch has already been sent.
 /// </summary>
 public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
 {
-    /// <summary>The head start of targets that run more important resources than the members.</summary>
+    /// <summary>
+    /// The delay before the first try. It gives a head start to targets that run more important resources than the
+    /// members.
+    /// </summary>
     internal TimeSpan Delay { get; init; }
 
     /// <summary>The targets that some member still receives messages from.</summary>
@@ -20,8 +23,8 @@ public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
 }
 
 /// <summary>
-/// Sent by the resource manager of the coordinator: this member has stopped all that it ran, and leaves. From the next
-/// view without it the node counts as off.
+/// Raised by the coordinator's resource manager when a leaving member has stopped all its resources. The node counts as
+/// off from the next view that does not contain it.
 /// </summary>
 public sealed record NodeDeparted(NodeId Node) : Event;
 
@@ -45,13 +48,16 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <inheritdoc cref="Standings.Ended"/>
     internal NodeSet Ended { get; init; }
 
-    /// <summary>The standings are derived from the public members, which a plug-in may replace.</summary>
+    /// <summary>
+    /// The state of the nodes outside the view. It is derived from the public properties, because a plug-in may replace
+    /// those.
+    /// </summary>
     internal Standings Standings => new(View, KnownOff, Fenced & KnownOff, Ended);
 
     /// <summary>The members that are, or may be, fenced from their storage.</summary>
     internal FencedMembers Members { get; init; }
 
-
+    /// <summary>The nodes outside the view that have detached, and the resources that they left running.</summary>
     internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 }
 
@@ -71,7 +77,10 @@ public enum FenceOutcome
 /// <summary>Why a node counts as off.</summary>
 public enum OffReason
 {
+    /// <summary>A device or an operator has confirmed that the node is fenced.</summary>
     Fenced,
+
+    /// <summary>The node has stopped its resources and left cleanly.</summary>
     Left,
 }
 
@@ -119,9 +128,10 @@ public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, i
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
 /// <summary>
-/// Raised by the monitor of the fence devices, with the members whose last check of the device failed.
+/// Raised by <see cref="DeviceWatch"/> to report which members cannot rely on a fence device.
 /// </summary>
 /// <param name="Device">The device's index in the configuration.</param>
+/// <param name="By">The members whose last check of the device failed; empty if there are none.</param>
 /// <param name="Checker">The member whose check caused the change.</param>
 public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : TopicNews
 {
@@ -134,7 +144,8 @@ public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : Top
 }
 
 /// <summary>
-/// A configuration change that is waiting for a peer to be fenced has different settings for the same devices.
+/// Raised when a configuration change is waiting for a peer to be fenced, and has different settings for the same
+/// devices. Fencing then uses the new settings at once.
 /// </summary>
 /// <param name="Cluster">The running configuration with those settings; null when the change no longer waits.</param>
 internal sealed record DevicesCorrected(ClusterConfiguration? Cluster) : Event;

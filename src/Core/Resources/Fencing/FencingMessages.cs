@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>The coordinator of that view asks a member to cut a node's power.</summary>
+/// <summary>The coordinator's request that a member fence the target. It is valid only in the given view.</summary>
 /// <param name="Life">The newest incarnation of the target that was known when the request was sent.</param>
 /// <param name="Device">The id of the level whose devices are to be used.</param>
 /// <param name="Why">The reason, which the executor needs for the history if the coordinator is the target.</param>
@@ -24,7 +24,7 @@ public sealed partial record FenceExecute(
 
 /// <summary>The executing member's reply to a <c>FenceExecute</c>.</summary>
 /// <param name="Life">If confirmed, the newest incarnation of the target that has certainly ended.</param>
-/// <param name="At">See <see cref="FenceEntry"/>.</param>
+/// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
 [Wire(5, 1)]
 public sealed partial record FenceExecuted(
     ulong Id, FenceOutcome Outcome, ulong Life, [Max(FenceEntry.MaxText)] string Text, [Since(2)] long At = 0) : Message
@@ -32,7 +32,10 @@ public sealed partial record FenceExecuted(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>What a node knows of nodes that are off, sent to all members of a new view and after each change.</summary>
+/// <summary>
+/// Lists the incarnations that the sender knows to have ended, and the nodes that have detached. It is sent to all
+/// members of a new view, and after each change.
+/// </summary>
 [Wire(5, 2), ReleasedAt(2)]
 public sealed partial record OffNotice(
     ViewId View,
@@ -52,7 +55,7 @@ public sealed partial record FenceReport(FenceEntry Entry) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>An incarnation of a node is known to be over; one record for each node.</summary>
+/// <summary>Stores the newest <see cref="OffFact"/> about a node. There is one record for each node.</summary>
 /// <param name="Boot">The <see cref="Started.Boot"/> in which this node learned the fact.</param>
 [Wire(5, 32), ReleasedAt(4)]
 public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoots), Max(255)] string Boot) : Record
@@ -60,7 +63,7 @@ public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoo
     public override ulong Key => Fact.Node.Index;
 }
 
-/// <summary>An attempt that this node has yet to enter into the replicated state.</summary>
+/// <summary>Stores a fencing attempt that this node has yet to add to the replicated history.</summary>
 [Wire(5, 33)]
 public sealed partial record FenceHistoryRecord(ulong Sequence, FenceEntry Entry) : Record
 {

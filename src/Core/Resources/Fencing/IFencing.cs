@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The status that every component implementing the part <c>fencing</c> provides for its node.</summary>
+/// <summary>
+/// Gives a node's status access to the state of fencing. Any component that fills the <c>fencing</c> part of a node
+/// implements it.
+/// </summary>
 public interface IFencing : IComponent
 {
     /// <summary>Nodes outside the view that are certainly off.</summary>

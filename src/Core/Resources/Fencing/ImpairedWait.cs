@@ -79,7 +79,8 @@ internal sealed class ImpairedWait(OffKnowledge off)
     {
         _deferred -= peer;
         if (!off.Configuration.Properties.ImpairedNodeWaits || !IsImpaired(now) || !MayWin(peer)) return TimeSpan.Zero;
-        var endsAt = _endsAt[peer.Index] ??= now + Of(off.Configuration);
+        var endsAt = _endsAt[peer.Index] ?? now + Of(off.Configuration);
+        _endsAt[peer.Index] = endsAt;
         if (endsAt <= now) return TimeSpan.Zero;
         _deferred += peer;
         return TimeSpan.FromTicks(Math.Min((endsAt - now).Ticks, off.Configuration.Timing.Heartbeat.Ticks));

@@ -39,6 +39,7 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     private bool _hasTimer;
     private bool _isOverdue;
 
+    /// <summary>The nodes of the view, except those that have reported in it that they are not admitted.</summary>
     public NodeSet Admitted => _reports.Append((From: off.Self, Report: _sent))
         .Where(each => each.Report.View == _sent.View && each.Report.Stage != NodeStage.Admitted)
         .Aggregate(off.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
@@ -153,12 +154,15 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         }
     }
 
+    /// <summary>Whether all members, or enough of them for a quorum, have stored this node's report.</summary>
     private bool IsStoredIn(View view)
     {
         var members = view.Nodes - view.Remotes;
         var cluster = off.Configuration;
-        return _holders.Contains(members) || (ViewQuorum.Of(view, cluster)?.IsWriteQuorum(_holders & members)
-            ?? new MajorityRule(cluster.Nodes).IsQuorate(_holders & members));
+        if (_holders.Contains(members)) return true;
+        var storingMembers = _holders & members;
+        return ViewQuorum.Of(view, cluster)?.IsWriteQuorum(storingMembers)
+            ?? new MajorityRule(cluster.Nodes).IsQuorate(storingMembers);
     }
 
     private void ReportVerdict(Effects effects)
@@ -169,11 +173,13 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         effects.Raise(verdict);
     }
 
+    /// <summary>Returns whether this node is admitted now, with the reason if it is not.</summary>
     private AdmissionChanged Judge()
     {
         if (Cutting.Contains(off.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
         if (_own is null || (_isStored && _own.IsReady)) return AdmissionChanged.Admitted;
-        return new(IsAdmitted: false, _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle);
+        var obstacle = _own.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _own.Obstacle;
+        return new(IsAdmitted: false, obstacle);
     }
 }
 

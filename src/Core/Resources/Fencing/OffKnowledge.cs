@@ -6,9 +6,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Tracks which incarnations of other nodes are known to have ended (paper 4.4.3). It persists these facts, and
-/// exchanges them with the other members in an <c>OffNotice</c> in each view and after each change. It also holds the
-/// current view and quorum for the rest of the fencing component.
+/// The state that all classes of the fencing component share: the current view and quorum, and which incarnations of
+/// other nodes are known to have ended (paper 4.4.3). It persists these facts, and exchanges them with the other
+/// members in an <c>OffNotice</c> in each view and after each change.
 /// </summary>
 internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configuration)
 {
@@ -98,6 +98,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         Watchdogs.OnReconfigured(effects);
     }
 
+    /// <summary>Loads the persisted facts at startup.</summary>
     public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null);
@@ -147,6 +148,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
     }
 
+    /// <summary>
+    /// Handles a device's reply to the check whether the peer in a pair is still off, and accepts the stored fact again
+    /// once it is verified.
+    /// </summary>
     public void OnPeerChecked(PowerReply reply, Effects effects)
     {
         if (Stale.OnReply(reply, effects) is not { } fact) return;
@@ -267,6 +272,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         Detachments.Learn(notice.Detachments, effects);
     }
 
+    /// <summary>Whether a fact about the node may be persisted. Only a pair restricts this.</summary>
     private bool MayStoreAbout(NodeId node) => PairRules.MayStoreOff(configuration, node, IsLeaving);
 
     private void Remember(OffFact fact, Effects effects)

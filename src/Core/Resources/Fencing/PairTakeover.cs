@@ -38,7 +38,11 @@ internal sealed class PairTakeover
         return true;
     }
 
-    /// <returns>The fact that counts from this view on.</returns>
+    /// <summary>
+    /// Releases the held fact once the view's epoch is high enough, or this node is no longer alone. Until then it asks
+    /// for the higher epoch again.
+    /// </summary>
+    /// <returns>The fact that counts from this view on; null if none is released.</returns>
     public OffFact? OnView(View view, Effects effects)
     {
         var isAlone = (view.Nodes - view.Remotes).Count == 1;

@@ -64,6 +64,7 @@ internal sealed class RebootLimit(OffKnowledge off)
         _resetting.Add((member, incarnation));
     }
 
+    /// <summary>Records a return that a member has passed on, or reports that this node is back from a reset.</summary>
     /// <param name="own">The incarnation of this node.</param>
     public void OnNotice(Instant now, ReturnNotice notice, ulong own, Effects effects)
     {
@@ -71,15 +72,20 @@ internal sealed class RebootLimit(OffKnowledge off)
         else if (notice.Node == off.Self && notice.Incarnation == own) effects.Raise(new ReturnedFromReset());
     }
 
-    /// <summary>True if the target is to stay off.</summary>
+    /// <summary>Returns whether the target must stay off instead of being rebooted, and records that if so.</summary>
     public bool TryLeaveOff(Instant now, FenceExecute order)
     {
-        if (!order.MayLeaveOff || !_returns.Exists(each => each.Node == order.Target && Counts(each, now)))
-            return false;
+        if (!order.MayLeaveOff) return false;
+        var hasReturnedRecently = _returns.Exists(each => each.Node == order.Target && Counts(each, now));
+        if (!hasReturnedRecently) return false;
         _leftOff += order.Target;
         return true;
     }
 
+    /// <summary>
+    /// Records the fenced nodes that are back in a new view, and passes the recent returns on to the members. It also
+    /// notifies each node that is back after it was asked to reset itself.
+    /// </summary>
     private void OnView(Instant now, View view, Effects effects)
     {
         foreach (var node in _fenced & view.Nodes)
@@ -98,6 +104,7 @@ internal sealed class RebootLimit(OffKnowledge off)
         }
     }
 
+    /// <summary>Records a return, unless one of the same or a later incarnation is known.</summary>
     private void Note(Return next)
     {
         _returns.RemoveAll(each => each.Node == next.Node && each.Incarnation < next.Incarnation);
@@ -113,7 +120,8 @@ internal sealed class RebootLimit(OffKnowledge off)
             fact => fact.Node == last.Node && fact.Reason == OffReason.Left && fact.Life >= last.Incarnation);
 
     /// <summary>
-    /// A node's return after a fencing. It was <c>Age</c> old when this node recorded it, at <c>NotedAt</c>.
+    /// A node's return after a fencing. It was <paramref name="Age"/> old when this node recorded it, at
+    /// <paramref name="NotedAt"/>.
     /// </summary>
     private sealed record Return(NodeId Node, ulong Incarnation, Instant NotedAt, TimeSpan Age)
     {

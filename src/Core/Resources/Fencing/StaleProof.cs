@@ -19,6 +19,8 @@ internal sealed class StaleProof(OffKnowledge off)
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private readonly List<PowerCall> _open = [];
+
+    // The ids of the devices that have reported the peer off in this round, and of those that ever reported it on.
     private readonly List<string> _confirming = [];
     private readonly List<string> _denying = [];
 
@@ -51,6 +53,7 @@ internal sealed class StaleProof(OffKnowledge off)
         return true;
     }
 
+    /// <summary>Records that the peer has been on, so that no device can verify the stored fact any more.</summary>
     public void Refute() => _isRefuted = true;
 
     /// <summary>Ends the doubt when the peer joins the view.</summary>
@@ -64,6 +67,7 @@ internal sealed class StaleProof(OffKnowledge off)
         return fact;
     }
 
+    /// <summary>Starts a round of checks: asks each usable device whether the peer is off.</summary>
     public void OnDue(Effects effects)
     {
         if (_isRefuted || Fact is not { Node: var peer } || off.IsOver(peer)) return;
@@ -74,7 +78,8 @@ internal sealed class StaleProof(OffKnowledge off)
 
     public bool IsAnsweredBy(PowerReply reply) => _open.Exists(each => each.Id == reply.Id);
 
-    /// <returns>The fact, if it counts again.</returns>
+    /// <summary>Handles a device's reply, and schedules another round if this one ends without a result.</summary>
+    /// <returns>The fact, if all switches of one level have now verified it; otherwise null.</returns>
     public OffFact? OnReply(PowerReply reply, Effects effects)
     {
         var call = _open.Single(each => each.Id == reply.Id);
@@ -97,7 +102,8 @@ internal sealed class StaleProof(OffKnowledge off)
                 break;
         }
 
-        if (LevelsOf(fact.Node).Any(level => level.Switches.All(each => _confirming.Contains(each.Id)))) return fact;
+        var isVerified = LevelsOf(fact.Node).Any(level => level.Switches.All(each => _confirming.Contains(each.Id)));
+        if (isVerified) return fact;
         if (_open.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
         return null;
     }
@@ -130,5 +136,5 @@ internal sealed class StaleProof(OffKnowledge off)
         select level;
 }
 
-/// <summary>Time to ask the devices whether the peer is still off.</summary>
+/// <summary>The timer for asking the devices whether the peer is still off.</summary>
 internal sealed record PeerCheckDue : Alarm;

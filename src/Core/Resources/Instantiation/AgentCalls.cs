@@ -10,12 +10,14 @@ namespace Ocf.Resources;
 internal sealed class AgentCalls(LocalResources resources)
 {
     private readonly Queue<LocalResource> _toProbe = new();
+
+    // The counter from which call ids are derived, and the last id.
     private long _calls;
     private long _lastId;
     private long _probesEnded;
     private bool _watchesProbes;
 
-    /// <summary>Reloads under way.</summary>
+    /// <summary>The number of reloads in progress.</summary>
     public int Reloading { get; private set; }
 
     /// <summary>A call id is the call count times this number, plus the resource's index.</summary>
@@ -128,6 +130,7 @@ internal sealed class AgentCalls(LocalResources resources)
         }
     }
 
+    /// <summary>Ends the resource's agent call, and applies its result according to the action and the state.</summary>
     public void OnReply(LocalResource resource, AgentReply reply, Effects effects)
     {
         resource.EndCall(reply);
@@ -206,6 +209,7 @@ internal sealed class AgentCalls(LocalResources resources)
         else if (!resources.IsManaged(resource)) CheckAgain(resource, effects);
     }
 
+    /// <summary>Sets the timer that detects hanging probes, if more probes are queued and it is not set yet.</summary>
     private void WatchProbes(Effects effects)
     {
         if (_watchesProbes || _toProbe.Count == 0) return;
@@ -268,6 +272,7 @@ internal sealed class AgentCalls(LocalResources resources)
         if (resource.IsFailedPrimary)
         {
             var isDown = AgentVerdict.Exited(reply, AgentVerdict.Success) || AgentVerdict.IsAbsent(reply);
+            // A failed demotion counts as another failure only if its policy is neither Ignore nor Restart.
             if (!isDown && resource.Definition.OnFail.Demote > OnFail.Restart)
                 resource.Fail(reply, ResourceBan.None, effects);
             resources.Enter(resource, ResourceState.Failed, effects);
@@ -356,6 +361,10 @@ internal sealed class AgentCalls(LocalResources resources)
         else CheckAgain(resource, effects);
     }
 
+    /// <summary>
+    /// Calls the action that the resource's transitional state stands for. If the node acts on its own and the agent
+    /// wants notifications, the notification before that action is sent first.
+    /// </summary>
     private void CallChange(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.State.IsChanging());

@@ -11,6 +11,8 @@ namespace Ocf.Resources;
 public static class AgentVerdict
 {
     public const int Success = 0;
+
+    /// <summary>A parameter is invalid on this node (<c>OCF_ERR_ARGS</c>).</summary>
     public const int InvalidHere = 2;
     public const int NoPermission = 4;
     public const int NotInstalled = 5;
@@ -23,6 +25,7 @@ public static class AgentVerdict
     internal const int Unimplemented = 3;
     internal const int FailedPromoted = 9;
 
+    /// <summary>Whether the agent ran to its end and exited with the given code.</summary>
     public static bool Exited(AgentReply reply, int code) =>
         reply.Outcome == AgentOutcome.Exited && reply.ExitCode == code;
 
@@ -98,7 +101,9 @@ public static class AgentVerdict
         return ResourceStatus.Shortened(reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}");
     }
 
-    /// <summary>Null for the generic error, and for a code that the RA API does not define.</summary>
+    /// <summary>
+    /// Returns the meaning of an exit code. Null for the generic error, and for a code that the RA API does not define.
+    /// </summary>
     private static string? MeaningOf(int exitCode) => exitCode switch
     {
         InvalidHere => "invalid parameter",

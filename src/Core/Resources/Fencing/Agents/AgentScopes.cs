@@ -15,8 +15,8 @@ internal static class AgentScopes
     private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Returns how long a node waits before it asks again for meta-data that it could not read. If the meta-data ask
-    /// for unfencing, the node restarts, because it has no storage until then
+    /// Returns how long a node waits before it asks again for meta-data that it could not read. The first retries are
+    /// quick: if the meta-data turn out to ask for unfencing, the node has no storage until it has restarted
     /// (a-node-unfences-itself-once-its-agent-gives-meta-data). Its clients have no lease either, so it must find out
     /// within the lease that a peer waits for. Later retries are slower, because some agents never answer.
     /// </summary>
@@ -25,7 +25,9 @@ internal static class AgentScopes
         ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, ShortestRetry.Ticks, LongestRetry.Ticks))
         : LongestRetry;
 
-    /// <summary>The agents that a node remembers for its next start.</summary>
+    /// <summary>
+    /// Returns the agents whose meta-data ask for unfencing. A node remembers them for its next start.
+    /// </summary>
     public static IEnumerable<string> ToRemember(ClusterConfiguration running) =>
         running.Fencing.Where(device => device.Origin == ScopeOrigin.MetaData).Select(each => each.Agent).Distinct();
 

@@ -1,6 +1,9 @@
 namespace Ocf.Resources;
 
-/// <summary>What the meta-data of a fence agent declare. An empty list is one that the agent does not give.</summary>
+/// <summary>
+/// What the meta-data of a fence agent declare. If a list is empty, the agent does not declare it, and any action or
+/// parameter counts as supported.
+/// </summary>
 public sealed record FenceAbilities(IReadOnlyList<string> Actions, IReadOnlyList<string> Parameters)
 {
     /// <summary>
@@ -9,13 +12,15 @@ public sealed record FenceAbilities(IReadOnlyList<string> Actions, IReadOnlyList
     /// </summary>
     public static FenceAbilities Unknown { get; } = new(Actions: [], Parameters: []);
 
-    /// <summary>Its <c>on</c> is an unfencing, which reconnects a node that still runs.</summary>
+    /// <summary>Whether the agent's <c>on</c> is an unfencing, which reconnects a node that still runs.</summary>
     public bool Unfences { get; init; }
 
-    /// <summary>Its default <c>method</c> is <c>cycle</c>: its reboot is not the same as off and then on.</summary>
+    /// <summary>
+    /// Whether the agent's default <c>method</c> is <c>cycle</c>, so that its reboot differs from off and then on.
+    /// </summary>
     public bool Cycles { get; init; }
 
-    /// <summary>The parameters that set its action.</summary>
+    /// <summary>The names of the parameters that select the agent's action.</summary>
     public IReadOnlyList<string> ActionParameters { get; init; } = [];
 
     internal bool SupportsAction(string action) => Actions.Count == 0 || Actions.Contains(action);

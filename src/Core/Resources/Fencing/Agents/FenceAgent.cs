@@ -3,9 +3,13 @@ using Ocf.Hosting;
 
 namespace Ocf.Resources;
 
-/// <summary>The action that carries out a call, and what its success means.</summary>
-/// <param name="IsStateless">See <see cref="PowerReply.IsStateless"/>.</param>
-/// <param name="ForbidsOn">See <see cref="PowerReply.ForbidsOn"/>.</param>
+/// <summary>The agent action that carries out a <see cref="PowerCall"/>, and what its success means.</summary>
+/// <param name="IsStateless">
+/// The result cannot be verified by a status query. See <see cref="PowerReply.IsStateless"/>.
+/// </param>
+/// <param name="ForbidsOn">
+/// The cluster must not switch the node on afterwards. See <see cref="PowerReply.ForbidsOn"/>.
+/// </param>
 /// <param name="Refusal">Why the agent must not be run; null if it may.</param>
 public sealed record FenceStep(string Action, bool IsStateless = false, bool ForbidsOn = false, string? Refusal = null);
 
@@ -64,6 +68,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     private bool RebootsByCycling =>
         (abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff";
 
+    /// <summary>Returns the step for a call. Every action other than off and on is a status query.</summary>
     public FenceStep StepFor(PowerCall call) => call.Action switch
     {
         PowerAction.Off => OffStep(call.SharesLevel),
@@ -84,10 +89,14 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             Refusal: "the agent asks for unfencing, which this node did not know at its start; restart Ocf here")
         : StepFor(call);
 
-    /// <summary>The options for the standard input. The action is always named: an agent without one reboots.</summary>
+    /// <summary>
+    /// Returns the text for the agent's standard input, with one <c>name=value</c> option on each line. The action is
+    /// always named, because an agent that gets none reboots the node.
+    /// </summary>
     public string InputFor(string action, string node)
     {
-        var options = _parameters.ForAgent.Where(each => !IsOfTarget(each.Key)).Concat(Limits()).Concat(TargetOf(node));
+        var configured = _parameters.ForAgent.Where(each => !IsOfTarget(each.Key));
+        var options = configured.Concat(Limits()).Concat(TargetOf(node));
         return $"action={action}\n" + string.Concat(
             from option in options
             where !abilities.ActionParameters.Any(name => FenceParameters.IsSame(name, option.Key))
@@ -116,18 +125,22 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     {
         if (device.IsHeuristic && !sharesLevel)
             return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
+
         var canOnlyReboot = !abilities.SupportsAction("off") && abilities.SupportsAction("reboot");
         var off = _parameters.WordFor("off") ?? (canOnlyReboot ? "reboot" : "off");
         // Two power supplies that each reboot by themselves may never be off at the same time.
         if (off == "reboot" && sharesLevel)
             return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");
+
         // The agent's action for a reboot. Null if the cluster switches the node off and on itself, or leaves it off.
         string? reboot = null;
         if (device.Reboots) reboot = _parameters.WordFor("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
         var staysOff = reboot == "off" || reboot == off;
         var action = reboot is null || staysOff || sharesLevel ? off : reboot;
-        if (action == off && off != "reboot")
+        var isPlainOff = action == off && off != "reboot";
+        if (isPlainOff)
             return new FenceStep(off, IsStateless: !HasStatus, ForbidsOn: staysOff || IsFabric || !HasOn);
+
         // Rebooting a storage or network path would reconnect the node, so such a path is only switched off.
         return IsFabric || device.LeavesPower
             ? new FenceStep("off", IsStateless: !HasStatus, ForbidsOn: true)

@@ -4,8 +4,9 @@ using Ocf.Configuration;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The <c>params</c> of a fence device, without those that could change what the agent does. The options that Pacemaker
-/// keeps for itself (<c>pcmk_*</c>) keep their names and their meaning.
+/// Filters and looks up the <c>params</c> of a fence device for <see cref="FenceAgent"/>. A parameter is ignored if it
+/// could change which action the agent performs. The options that Pacemaker keeps for itself (<c>pcmk_*</c>) have the
+/// same names and meaning here, and are not passed to the agent.
 /// </summary>
 public sealed class FenceParameters(FencingDevice device)
 {
@@ -15,7 +16,7 @@ public sealed class FenceParameters(FencingDevice device)
     /// <summary><c>fence_kdump</c> reads whatever follows this many bytes as a new line.</summary>
     private const int MaxLine = 1023;
 
-    /// <summary>The FenceAgentAPI has both names, and agents in C ignore their case.</summary>
+    /// <summary>The two names of the action parameter in the FenceAgentAPI. Agents in C ignore their case.</summary>
     private static readonly string[] ActionNames = ["action", "option"];
 
     private static readonly string[] Flags = ["1", "yes", "on", "true", "0", "no", "off", "false"];
@@ -103,6 +104,10 @@ public sealed class FenceParameters(FencingDevice device)
         return name ?? (isMapped ? PlugNames[0] : null);
     }
 
+    /// <summary>
+    /// Returns why a <c>pcmk_*</c> option is ignored, or null if it is used. The patterns match the parts of its name,
+    /// of which the first is always "pcmk".
+    /// </summary>
     private string? WhyOwnIsIgnored(string name, string value) => name.Split('_') switch
     {
         [_, "host", "map"] => HostMap.Read(value).All(each => IsOneLine(name, each.Plug))
@@ -144,6 +149,7 @@ public sealed class FenceParameters(FencingDevice device)
     private bool IsCustom(string word, string action) => !Queries.Concat(Cutting).Concat(Opening).Contains(Plain(word))
         && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Plain(each.Value) == Plain(word));
 
+    /// <summary>Whether the parameter makes an agent print a text and exit with success, without acting.</summary>
     private static bool IsEarlyExit(string name) => Plain(name) is "help" or "version";
 
     /// <summary>

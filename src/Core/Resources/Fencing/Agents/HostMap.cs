@@ -3,8 +3,9 @@ using System.Text;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A <c>pcmk_host_map</c>, such as <c>alice:1;bob=2,3 carol:plug\ 4</c>. Semicolons or white space separate the
-/// entries, the first colon or equals sign ends a name, and a backslash escapes the next character.
+/// Parses and formats a <c>pcmk_host_map</c>, which maps node names to the plugs of a fence device. An example is
+/// <c>alice:1;bob=2,3 carol:plug\ 4</c>. Semicolons or white space separate the entries, the first colon or equals sign
+/// ends a name, and a backslash escapes the next character.
 /// </summary>
 public static class HostMap
 {
@@ -16,6 +17,7 @@ public static class HostMap
         var entries = new List<(string, string)>();
         var word = new StringBuilder();
         string? node = null;
+        // The loop runs one position past the end, which acts as a separator and completes the last entry.
         for (var i = 0; i <= text.Length; i++)
         {
             if (i == text.Length || IsSeparator(text[i]))
@@ -42,6 +44,7 @@ public static class HostMap
         return entries;
     }
 
+    /// <summary>Formats a host map, escaping the separators and backslashes in each plug.</summary>
     public static string Write(IEnumerable<(string Node, string Plug)> entries) => string.Join(
         ';',
         from entry in entries

@@ -17,8 +17,10 @@ public sealed partial record DeviceSeen(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>An administrator wants to know whether this node can use its fence devices. Nothing is switched.</summary>
-/// <param name="Device">Empty for all.</param>
+/// <summary>
+/// An administrator's request to test whether this node can use its fence devices. The test switches nothing.
+/// </summary>
+/// <param name="Device">The id of the device to test; empty for all devices.</param>
 [Wire(17, 16), Since(2)]
 public sealed partial record TestDevices([Max(WireBounds.Id)] string Device) : ClientRequest
 {
@@ -55,5 +57,6 @@ internal sealed partial record PlugCheckResponse(long Id, [Max(FenceEntry.MaxTex
 /// <summary>The timer for the next round of periodic device checks.</summary>
 public sealed record DevicesDue(ViewId View, int Round) : Alarm;
 
-/// <summary>Raised on every member for each check, whichever member has made it.</summary>
+/// <summary>Raised on every member when any member has finished checking a device.</summary>
+/// <param name="By">The member that has checked the device.</param>
 internal sealed record DeviceCheckEnded(string Device, NodeId By, bool Works) : Event;

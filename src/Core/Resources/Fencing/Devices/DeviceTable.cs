@@ -23,9 +23,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     // check the device again.
     private readonly NodeSet[] _earlier = new NodeSet[configuration.Fencing.Count];
 
-    public IReadOnlyList<DeviceHealth> Health =>
-        [.. configuration.Fencing.Select(device => new DeviceHealth(
-            device, _answered[device.Index], string.Join("; ", ProblemsOf(device))))];
+    public IReadOnlyList<DeviceHealth> Health => [.. configuration.Fencing.Select(GetHealth)];
 
     /// <summary>
     /// Returns an empty table for a new configuration. It remembers which members doubted each device, so that their
@@ -58,7 +56,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
         }
     }
 
-    /// <summary>Forgets the problems that begin with that text.</summary>
+    /// <summary>Forgets the problems whose text begins with <paramref name="start"/>.</summary>
     public void Withdraw(string start, Effects effects)
     {
         foreach (var device in configuration.Fencing)
@@ -76,6 +74,9 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
         let problem = _problems[device.Index, node.Index]
         where problem is not (null or "")
         select Unreliable.About(device.Id, problem);
+
+    private DeviceHealth GetHealth(FencingDevice device) =>
+        new(device, _answered[device.Index], string.Join("; ", ProblemsOf(device)));
 
     private NodeSet DoubtersOf(FencingDevice device)
     {

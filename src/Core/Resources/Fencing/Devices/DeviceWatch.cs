@@ -68,14 +68,20 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     public IEnumerable<string> Warnings => this.Texts();
 
-    IEnumerable<Finding> IInspected.Findings => _table.FindingsOf(self).Concat(
+    IEnumerable<Finding> IInspected.Findings =>
+        _table.FindingsOf(self).Concat(WeakLevelFindings).Concat(UnfencedResourceFindings);
+
+    private IEnumerable<Finding> WeakLevelFindings =>
         from level in configuration.LevelsOf(self)
         let why = AgentScopes.WhyTooLittle(configuration, level)
         where why is not null
-        select WeakLevel.Of(why)).Concat(
-        from gap in FencingGap.In(configuration)
-        select UnfencedResource.About(gap.Resource.Id, gap.Level.Id));
+        select WeakLevel.Of(why);
 
+    private IEnumerable<Finding> UnfencedResourceFindings =>
+        from gap in FencingGap.In(configuration)
+        select UnfencedResource.About(gap.Resource.Id, gap.Level.Id);
+
+    /// <summary>The members and remote nodes of the current view.</summary>
     private NodeSet Present => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
 
     public void Step(in Input input, Effects effects)
@@ -130,6 +136,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         _view = view;
         Invariant.That(_view.Contains(self));
         effects.After(Settling, new DevicesDue(_view.Id, Round: 0));
+        // The member that was asked to check this node's plug may be gone, so end the tests that wait for one.
         foreach (var id in _delegated.Keys.ToArray())
             OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
     }
@@ -162,6 +169,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 _table.Withdraw(PlugCheck.SaysOff(configuration.NameOf(node)), effects);
     }
 
+    /// <summary>Starts a check of each device that it is this node's turn to check in the given round.</summary>
     private void AskInTurn(int round, Effects effects)
     {
         Invariant.That(_view is not null && _view.Contains(self));
@@ -172,7 +180,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         {
             // A management board may be out of reach for the node that it belongs to.
             var targets = (device.Targets & Present) - self;
-            var isDue = targets.Overlaps(_view.Nodes)
+            var fencesMembers = targets.Overlaps(_view.Nodes);
+            var isDue = fencesMembers
                 ? !_hasAskedAll || (round + device.Index) % members == rank
                 : _view.Coordinator == self;
             if (isDue) TryAskNext(new PlugCheck(device, _rotation.Choose(device, targets), _view), effects);
@@ -181,6 +190,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         _hasAskedAll = true;
     }
 
+    /// <summary>Asks the device for the state of the check's next plug.</summary>
     /// <returns>False if the check has no further plug.</returns>
     private bool TryAskNext(PlugCheck check, Effects effects)
     {
@@ -195,6 +205,10 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         return true;
     }
 
+    /// <summary>
+    /// Reports a finished check. If another member requested it, only that member gets the result. Otherwise the result
+    /// is recorded and shared with the members, and a client that asked for a test is answered.
+    /// </summary>
     private void OnChecked(Instant now, PlugCheck check, Effects effects)
     {
         var problems = check.FindProblems(Present, configuration);
@@ -236,11 +250,16 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         }
 
         if (isAsked) return;
-        var why = configuration.Fencing.All(device => device.Id != test.Device) && test.Device != ""
-            ? "there is no such fence device"
-            : !configuration.Fencing.Any(device => device.IsShared) ? "the cluster has no fence device to ask"
-            : "a node tests only devices that fence another member which is up; try it on another node";
-        effects.Answer(test.Call, new DeviceTested(test.Device, Target: "", why, Asked: []));
+        effects.Answer(test.Call, new DeviceTested(test.Device, Target: "", ExplainUntested(test), Asked: []));
+    }
+
+    /// <summary>Returns why a test has asked no device.</summary>
+    private string ExplainUntested(TestDevices test)
+    {
+        if (configuration.Fencing.All(device => device.Id != test.Device) && test.Device != "")
+            return "there is no such fence device";
+        if (!configuration.Fencing.Any(device => device.IsShared)) return "the cluster has no fence device to ask";
+        return "a node tests only devices that fence another member which is up; try it on another node";
     }
 
     /// <summary>Has another member check this node's plug. Returns false if that is needless or impossible.</summary>
@@ -256,7 +275,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnRequest(NodeId from, PlugCheckRequest request, Effects effects)
     {
-        // Without a view that has the level, the requester is about to install another one, which ends its test.
+        // If this node has no view at that protocol level, the requester is about to install another view, which ends
+        // its test.
         if (_view is not { Level: >= FeatureLevel.PlugChecks } || from == self) return;
         var device = configuration.Fencing.FirstOrDefault(
             each => each.Id == request.Device && each.IsShared && each.Targets.Contains(from));
@@ -271,6 +291,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         if (_delegated.Remove(response.Id, out var test)) AnswerTest(test, response.Problem, effects);
     }
 
+    /// <summary>Sends the result of testing one device to the client.</summary>
     /// <param name="ownProblem">The result for this node's plug; null if that was not checked.</param>
     private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
     {
@@ -285,5 +306,6 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         effects.Answer(test.Client.Value, new DeviceTested(test.Device.Id, names[0], problem, names), isLast);
     }
 
+    /// <summary>The timer for checking all devices again after a configuration change.</summary>
     private sealed record RecheckDue : Alarm;
 }

@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The status that every component implementing the part <c>fence-devices</c> provides for its node.</summary>
+/// <summary>
+/// Gives a node's status access to the health of the fence devices. Any component that fills the
+/// <c>fence-devices</c> part of a node implements it.
+/// </summary>
 public interface IFenceDevices : IComponent
 {
     IReadOnlyList<DeviceHealth> Health { get; }

@@ -83,12 +83,14 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     {
         const int longest = FenceEntry.MaxText / 3;
         if (text.Length <= longest) return text;
-        return text[..(char.IsLowSurrogate(text[longest]) ? longest - 1 : longest)];
+        var splitsSurrogatePair = char.IsLowSurrogate(text[longest]);
+        return text[..(splitsSurrogatePair ? longest - 1 : longest)];
     }
 
     /// <summary>Returns the problem that a reply shows, or an empty text if there is none.</summary>
     private string Judge(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
     {
+        // Reader is the incarnation that has registered on the poison-pill disk.
         PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
             $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
         PowerOutcome.On => "",

@@ -25,10 +25,11 @@ internal sealed class PlugRotation(NodeId self)
     {
         var last = _lastAsked.GetValueOrDefault(device.Id, self);
         // Continue after the last plug that was checked, and wrap around to the lower indexes.
-        NodeId[] next =
-            [.. targets.Select(each => each).OrderBy(each => each.Index <= last.Index).Take(PlugsPerCheck)];
+        var inRotationOrder = targets.Select(each => each).OrderBy(each => each.Index <= last.Index);
+        NodeId[] next = [.. inRotationOrder.Take(PlugsPerCheck)];
         if (next.Length > 0) _lastAsked[device.Id] = next[^1];
-        return [.. (_failed.GetValueOrDefault(device.Id) & targets).Select(each => each).Union(next)];
+        var failedBefore = _failed.GetValueOrDefault(device.Id) & targets;
+        return [.. failedBefore.Select(each => each).Union(next)];
     }
 
     public void NoteResult(FencingDevice device, IEnumerable<PlugProblem> problems) =>

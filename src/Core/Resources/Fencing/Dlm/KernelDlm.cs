@@ -19,11 +19,16 @@ internal static class KernelDlm
 
     public static bool IsUsedBy(ClusterConfiguration cluster) => cluster.Resources.Any(IsController);
 
-    /// <summary>Why the fencing is too weak for the DLM; null if it will do, or if no resource runs the DLM.</summary>
-    public static string? ObjectionTo(ClusterConfiguration cluster) =>
-        cluster.Resources.FirstOrDefault(IsController) is { } resource && FaultsOf(cluster).FirstOrDefault() is { } why
-            ? $"'{resource.Id}' runs the kernel's DLM, which needs a lost node to be off, but {why}"
-            : null;
+    /// <summary>
+    /// Returns why the fencing is too weak for the DLM. Returns null if it is strong enough, or if no resource runs the
+    /// DLM.
+    /// </summary>
+    public static string? ObjectionTo(ClusterConfiguration cluster)
+    {
+        if (cluster.Resources.FirstOrDefault(IsController) is not { } resource) return null;
+        if (FaultsOf(cluster).FirstOrDefault() is not { } why) return null;
+        return $"'{resource.Id}' runs the kernel's DLM, which needs a lost node to be off, but {why}";
+    }
 
     private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
     {

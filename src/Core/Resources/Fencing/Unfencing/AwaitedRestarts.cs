@@ -26,6 +26,7 @@ internal sealed class AwaitedRestarts
         Report(_nodes + node, effects);
     }
 
+    /// <summary>Stops waiting for the nodes that are back with a new incarnation.</summary>
     public void OnView(View view, Effects effects)
     {
         Invariant.That(_nodes.IndexLimit <= _incarnations.Length);

@@ -61,10 +61,15 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private TimeSpan Evidence => EvidenceTokens * configuration.Timing.Token;
 
+    /// <summary>How long the node must be healthy before its probation ends. It doubles with each relapse.</summary>
     private TimeSpan Term => new(Evidence.Ticks << Math.Clamp(_record.Relapses - 1, 0, MaxDoublings));
 
     private TimeSpan Window => configuration.Properties.FenceLoopWindow;
 
+    /// <summary>
+    /// Whether this node can be put on probation: it is not leaving, the window is enabled, and one of its devices lets
+    /// it return from a fencing by itself.
+    /// </summary>
     private bool Applies => !_isLeaving && Window > TimeSpan.Zero && configuration.Fencing.Any(
         device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
 
@@ -72,6 +77,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private NodeSet Audible => _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
+    /// <summary>The audible members whose last heartbeat says that they are serving.</summary>
     private NodeSet Serving => (Audible & configuration.MemberNodes)
         .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
@@ -146,6 +152,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         if (_record != Clean) SetTimer(effects);
     }
 
+    /// <summary>
+    /// Records the peers to which this node has bad links. During a probation, a bad link or complete silence restarts
+    /// the healthy period.
+    /// </summary>
     private void NoteSymptoms(Instant now)
     {
         var heard = Audible & configuration.MemberNodes;
@@ -162,12 +172,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         if (heard.IsEmpty || bad.Overlaps(relevantPeers)) _healthySince = now;
     }
 
+    /// <summary>Records that this node has lost contact with members of its quorate view.</summary>
     private void NoteLoss(Instant now, NodeSet peers)
     {
         if (_decided is { Quorate: true, View.Nodes: var members } && peers.Overlaps(members))
             _lost = (Recent(_lost, now) | (peers & members), now);
     }
 
+    /// <summary>Returns the peers of an observation, or none if it is older than the observation period.</summary>
     private NodeSet Recent((NodeSet Peers, Instant At) noted, Instant now) =>
         now - noted.At < Evidence ? noted.Peers : NodeSet.Empty;
 
@@ -177,10 +189,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private void Watch(Instant now, StorageAccess storage, Effects effects)
     {
-        // Suspect: this node lost contact over a bad link, or is already fenced and kept out by its bad links.
-        var isSuspect = Recent(_bad, now).Overlaps(Recent(_lost, now))
-            || (storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
-                && IsKeptOutFor(Recent(_bad, now)));
+        var hasLostContactOverBadLink = Recent(_bad, now).Overlaps(Recent(_lost, now));
+        var isSuspect = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
         var mayBeReset = _record == Clean && _decided is { Quorate: false } && !Recent(_lost, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = isSuspect || mayBeReset;
@@ -189,12 +199,22 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers };
             _changedAt = now;
         }
+
+        // Clear a record that has expired, start the probation if the fencing has happened, or drop the suspicion if
+        // this node still has quorum well after the loss.
         if (_record == Clean) return;
         if (!Applies || now - _changedAt >= Window) _record = Clean;
         else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) Begin(now, effects);
         else if (_decided is { Quorate: true } && now - _changedAt >= Aftermath)
             _record = _record.Relapses == 0 ? Clean : _record with { Peers = NodeSet.Empty };
     }
+
+    /// <summary>
+    /// Whether this node is already fenced and kept out by its bad links, although its record shows no problem yet.
+    /// </summary>
+    private bool IsFencedAndKeptOut(Instant now, StorageAccess storage) =>
+        storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
+        && IsKeptOutFor(Recent(_bad, now));
 
     /// <summary>
     /// Whether this node lacks quorum and has bad links to all serving peers. This is checked because the fenced
@@ -252,4 +272,5 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 internal sealed partial record ProbationRecord(
     [Max(255)] string Boot, NodeSet Peers, [Max(int.MaxValue)] int Relapses, bool IsInForce) : Record;
 
+/// <summary>The timer that re-evaluates the probation once per token.</summary>
 internal sealed record ProbationDue : Alarm;

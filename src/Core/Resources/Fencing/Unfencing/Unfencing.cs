@@ -51,7 +51,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     private readonly NodeId _self;
     private readonly Probation _probation;
 
-    // One gate for each device that can cut this node's storage or network.
+    // The state of each device that can cut this node's storage or network.
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
 
@@ -112,11 +112,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     IEnumerable<Finding> IInspected.Findings => _probation.Findings.Concat(
         from gate in _gates
         where gate.Access is StorageAccess.Cut or StorageAccess.Unclear
-        let why = gate.Problem != "" ? gate.Problem
-            : MayUnfence ? "it is being let in again"
-            : _probation.HoldsStorage ? "it is let in again after its probation"
-            : _isUnused ? "it is let in again when it has quorum, or has waited 30 s for that"
-            : "it is let in again when all that used the storage here has stopped"
+        let why = ExplainMissingAccess(gate)
         select gate.Access == StorageAccess.Cut
             ? Fenced.About(gate.Device.Id, why)
             : MayBeFenced.About(gate.Device.Id, why));
@@ -222,6 +218,16 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
     }
 
+    /// <summary>Returns the device's problem, or else what the unfencing is waiting for.</summary>
+    private string ExplainMissingAccess(Gate gate)
+    {
+        if (gate.Problem != "") return gate.Problem;
+        if (MayUnfence) return "it is being let in again";
+        if (_probation.HoldsStorage) return "it is let in again after its probation";
+        if (_isUnused) return "it is let in again when it has quorum, or has waited 30 s for that";
+        return "it is let in again when all that used the storage here has stopped";
+    }
+
     private void OnAgentUnfences(AgentUnfences unfences, Effects effects)
     {
         _agentsOfPeers.Add(unfences.Agent);
@@ -279,6 +285,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         Learn(effects);
     }
 
+    /// <summary>Tells the other nodes which fence agents this node knows to need unfencing.</summary>
     private void NotifyAgents(View view, Effects effects)
     {
         if (view.Level < FeatureLevel.UnfencingAgents) return;
@@ -305,6 +312,9 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         effects.Raise(_end);
     }
 
+    /// <summary>
+    /// Returns the device whose last call has this id. Returns null if there is none, or once a restart is decided.
+    /// </summary>
     private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
 
     /// <summary>
@@ -433,8 +443,10 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
 
+    /// <summary>Raises <see cref="StorageChanged"/> if the combined access of all devices has changed.</summary>
     private void Report(Effects effects)
     {
+        // The values of StorageAccess are ordered from best to worst, so this finds the worst one.
         var access = StorageAccess.Open;
         foreach (var gate in _gates)
             if (gate.Access > access)
@@ -464,6 +476,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         /// <summary>Whether the device has answered since this incarnation first joined a quorate view.</summary>
         public bool IsCheckedSinceJoin { get; set; }
 
+        /// <summary>Whether the answer that decides this node's access is still missing.</summary>
         public bool IsAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
 
         public long Call { get; set; }

@@ -8,7 +8,9 @@ namespace Ocf.Resources;
 /// </summary>
 public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 
-/// <summary>The sender is about to begin a new incarnation, because it has lost its storage or got it back.</summary>
+/// <summary>
+/// Announces that the sender is about to begin a new incarnation, because it has lost or regained its storage.
+/// </summary>
 /// <param name="Life">The incarnation that ends.</param>
 [Wire(18, 0), Since(3)]
 public sealed partial record StorageRestart(ulong Life) : Message
@@ -36,7 +38,7 @@ internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string
 /// </summary>
 internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a peer that {Agent} asks for unfencing");
 
-/// <summary>These nodes are starting a new incarnation, so their absence is no reason to fence them yet.</summary>
+/// <summary>Lists the nodes that have announced a restart. Their absence is no reason to fence them yet.</summary>
 public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 
 /// <summary>The timer for this node's restart, after the members have had time to receive its announcement.</summary>
@@ -53,7 +55,7 @@ internal sealed record JoinOverdue : Alarm;
 /// </summary>
 public sealed record AccessDue(long Call) : Alarm;
 
-/// <summary>The sender has received the <see cref="StorageRestart"/> of that incarnation.</summary>
+/// <summary>Acknowledges the <see cref="StorageRestart"/> of the given incarnation.</summary>
 [Wire(18, 2), Since(FeatureLevel.Admission)]
 internal sealed partial record RestartAwaited(ulong Incarnation) : Message
 {

@@ -33,6 +33,10 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
 
     public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
 
+    /// <summary>
+    /// Starts a count for each newly lost node that has a watchdog, drops the counts that no longer apply, and reports
+    /// the remaining ones to the members of the new view.
+    /// </summary>
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
         if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
@@ -70,6 +74,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         foreach (var (from, report) in early) OnReport(from, report);
     }
 
+    /// <summary>With electorates, starts the counts once all members have installed the quorate view.</summary>
     public void OnQuorate(bool isInstalledByAll, Effects effects)
     {
         if (_view?.Electorates is null) return;
@@ -85,6 +90,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         }
     }
 
+    /// <summary>Merges a member's count. A report for a view that is not installed yet waits for that view.</summary>
     public void OnReport(NodeId from, AbsenceReport report)
     {
         if (_view is null || report.View.CompareTo(_view.Id) > 0)
@@ -130,8 +136,11 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (_absences.Find(each => each.Id == due.Id) is not { } absence) return;
         var period = WatchdogTimes.Of(absence.Device).Period;
         if (_view?.Electorates is null || absence.IsCounting)
-            foreach (var member in (isQuorate ? absence.Reporters : NodeSet.Empty) + self)
-                absence.WithoutLease[member.Index] += period;
+        {
+            var countingMembers = (isQuorate ? absence.Reporters : NodeSet.Empty) + self;
+            foreach (var member in countingMembers) absence.WithoutLease[member.Index] += period;
+        }
+
         absence.PillAge += period;
         effects.After(period, due);
     }
@@ -146,6 +155,8 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         var timeout = armed > device.Timeout ? armed : device.Timeout;
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
         if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= timeout;
+
+        // Find the members that may have granted a lease within the timeout. They must not be enough for a lease.
         var mayHaveGranted = configuration.MemberNodes;
         mayHaveGranted -= (absence.Reporters + self).Where(member => absence.WithoutLease[member.Index] >= timeout);
         var votes = new Votes(configuration.Nodes);

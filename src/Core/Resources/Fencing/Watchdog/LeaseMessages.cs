@@ -19,6 +19,7 @@ public sealed partial record LeaseAsked(ViewId View, ulong Number) : Message
 public sealed partial record LeaseGranted(ViewId View, ulong Number) : Message;
 
 /// <summary>Asks a member to reset itself, when it must be fenced and its only device is its watchdog.</summary>
+/// <param name="Life">The incarnation that is to be reset. Any other incarnation ignores the message.</param>
 [Wire(15, 2), Since(2)]
 public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
 {
@@ -58,7 +59,7 @@ internal sealed partial record ArmedBoot(
 /// <summary>The timeout by which an earlier incarnation's watchdog should have reset the node.</summary>
 internal sealed record ResetOverdue : Alarm;
 
-/// <summary>Time to stop a disarmed watchdog again.</summary>
+/// <summary>The timer for stopping the watchdog again while fencing is disarmed.</summary>
 internal sealed record DisarmDue : Alarm;
 
 /// <summary>The timer for the next lease request.</summary>
@@ -87,5 +88,5 @@ public sealed partial record AbsenceReport(
         && Math.Min(WithoutLease.Ticks, PillAge.Ticks) > long.MinValue / 4;
 }
 
-/// <summary>A lost node has been absent for another period.</summary>
+/// <summary>The timer that adds another period to the time for which a lost node has been absent.</summary>
 public sealed record AbsenceDue(long Id) : Alarm;

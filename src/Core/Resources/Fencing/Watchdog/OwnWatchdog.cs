@@ -50,7 +50,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
 
-    /// <summary>The node is to be reset, so nothing feeds it any more.</summary>
+    /// <summary>Whether the node is to be reset. The watchdog is then not fed any more.</summary>
     public bool IsResetting { get; private set; }
 
     /// <summary>Why the watchdog cannot be used; empty if it can.</summary>
@@ -99,6 +99,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         IsResetting = true;
     }
 
+    /// <summary>Stops the watchdog because the daemon is exiting, unless a reset is under way.</summary>
     public void Stop(Effects effects)
     {
         if (IsResetting) return;

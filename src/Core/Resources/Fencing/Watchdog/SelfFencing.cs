@@ -74,6 +74,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private bool _isArmed;
     private bool _isHeld;
     private bool _hasLeft;
+
+    // The id of the last call to the poison-pill disk.
     private long _lastCall;
 
     public SelfFencing(NodeId self, ClusterConfiguration configuration)
@@ -229,6 +231,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private void OnWatchdogReply(Instant now, PowerReply reply, Effects effects)
     {
         var isFed = _device.OnReply(now, reply, _decided?.View.Level ?? 0, effects);
+        // The lease is held only if the feed succeeded, was earned by the current request, and that request was sent
+        // while the watchdog was already running.
         Hold(isFed && _isFed && _wasOpen, effects);
         AskForSpare(effects);
     }
@@ -243,15 +247,21 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         if (verdict is not { } mayKeepRunning || !_isArmed) return;
         if (mayKeepRunning) Feed(effects);
         else _device.LetExpire(effects);
-        if (_pill.HasJustRecognised) _pill.Ask(++_lastCall, effects);
+        if (_pill.HasJustRecognised) ReadPillSlot(_pill, effects);
+    }
+
+    private void ReadPillSlot(SharedPoisonPill pill, Effects effects)
+    {
+        _lastCall++;
+        pill.Ask(_lastCall, effects);
     }
 
     private void ReportReadiness(Effects effects)
     {
         var isReady = _device.IsArmed && !LacksPill;
-        var obstacle = !_device.IsArmed && _device.Problem != "" ? "its watchdog cannot be used"
-            : LacksPill && _pill is { Problem: not "" } ? "no poison pill can reach it"
-            : "";
+        var obstacle = "";
+        if (!_device.IsArmed && _device.Problem != "") obstacle = "its watchdog cannot be used";
+        else if (LacksPill && _pill is { Problem: not "" }) obstacle = "no poison pill can reach it";
         if (_lastReported?.IsReady == isReady && _lastReported.Obstacle == obstacle) return;
         _lastReported = new SelfFencingChanged(isReady, obstacle);
         effects.Raise(_lastReported);
@@ -280,7 +290,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     {
         Invariant.That(_watchdog is not null && !_isArmed);
         if (_pill is not { IsRegistered: false }) return;
-        _pill.Ask(++_lastCall, effects);
+        ReadPillSlot(_pill, effects);
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
     }
 
@@ -326,6 +336,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         && (IsWriteQuorum(view.Nodes - view.Remotes, view)
             || (_configuration.Quorum.Waits && !view.Remotes.Contains(_self)));
 
+    /// <summary>Begins a new lease request, and reads the poison-pill slot if this node has one.</summary>
     private void AskForLease(Effects effects)
     {
         Invariant.That(_watchdog is not null && _isArmed);
@@ -335,10 +346,11 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         // A grant for a request that was sent before the device was open could predate the watchdog's start.
         _wasOpen = _device.IsOpen;
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
-        _pill?.Ask(++_lastCall, effects);
+        if (_pill is not null) ReadPillSlot(_pill, effects);
         SendRequest(effects);
     }
 
+    /// <summary>Sends the current lease request to the members that have not granted it yet.</summary>
     private void SendRequest(Effects effects)
     {
         Invariant.That(_watchdog is not null);

@@ -49,5 +49,8 @@ internal sealed class SpareLease(NodeId self)
     public bool IsHeldAt(SpareLeaseDue due) => _isGranted && due.Number == _number;
 }
 
-/// <summary>The watchdog is about to reset the node, unless it was fed since that request.</summary>
+/// <summary>
+/// The timer that fires just before the watchdog would. It is ignored if the watchdog was fed since the spare lease
+/// with this number was requested.
+/// </summary>
 internal sealed record SpareLeaseDue(ulong Number) : Alarm;

@@ -13,6 +13,8 @@ public sealed record DeclaredOff() : LifeOver("lives, although it was declared o
 /// <param name="Armed">The armed settings; the default value if the device cannot be used.</param>
 internal sealed record WatchdogOpened(WatchdogTerms Armed) : Event;
 
-/// <summary>Whether the others could fence this node by its watchdog. A node without one never raises it.</summary>
-/// <param name="Obstacle">What has failed; empty while it is ready, or is being armed.</param>
+/// <summary>
+/// Reports whether the other nodes could fence this one by its watchdog. A node without a watchdog never raises it.
+/// </summary>
+/// <param name="Obstacle">What has failed; empty if the watchdog is ready, or is still being armed.</param>
 internal sealed record SelfFencingChanged(bool IsReady, string Obstacle) : Event;

@@ -17,6 +17,7 @@ internal readonly partial record struct WatchdogTerms(TimeSpan Timeout, bool Has
     /// </summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(4);
 
+    /// <summary>Returns a device's settings, with its timeout raised to the minimum if it is shorter.</summary>
     public static WatchdogTerms Of(FencingDevice? device) => device is null
         ? default
         : new WatchdogTerms(device.Timeout > Shortest ? device.Timeout : Shortest, device.IsPoisonPill);
