@@ -3,14 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Rejects heartbeats from peers that have a different history or have stood down. Also reports the peers whose history
-/// is unrelated, because their quorums need not overlap with this node's.
+/// Rejects heartbeats from peers that have a different history (another cluster, recovery or restore) or have stood
+/// down. It also tracks the rivals: peers with an unrelated history, whose quorums need not overlap with this node's.
+/// <see cref="HeartbeatLiveness"/> passes each heartbeat to this filter first.
 /// </summary>
 internal sealed class HistoryFilter
 {
     /// <summary>The remedy where two unrelated histories are both in use.</summary>
     public const string Choose = "stop the side that is wrong, and start it with empty data directories";
 
+    /// <summary>The remedy where the peer's data are obsolete.</summary>
     private const string Wipe = "stop that node, move its data directory away and start it again";
 
     private static readonly FindingKind Restored = new(
@@ -47,11 +49,13 @@ internal sealed class HistoryFilter
     private NodeSet _unrelated;
     private bool _hasStoodDown;
 
-    // True if the store has had quorum below protocol level 4, which no member of an original cluster has.
+    // True if the store has had quorum below protocol level 4, which introduced cluster identities. Such a node cannot
+    // belong to a cluster that was founded with an identity (ClusterIdentity.IsOriginal).
     private bool _predatesIdentities;
 
     public ClusterGeneration? Generation { get; private set; }
 
+    /// <summary>What this node's heartbeats report about its own history.</summary>
     public HistoryReport Report { get; private set; } = new(Cluster: 0, IsOriginal: false, ServiceState.Idle);
 
     public void Restore(Started started)
@@ -60,10 +64,15 @@ internal sealed class HistoryFilter
         _yieldsTo = started.YieldsTo;
         _hasStoodDown = started.HasStoodDown;
         _predatesIdentities = started is { Level: < FeatureLevel.Identity, History.IsNew: false };
-        var state = !_yieldsTo.IsEmpty || started.IsRemoved ? ServiceState.Yielded
-            : started.History is null || _hasStoodDown ? ServiceState.Idle
-            : ServiceState.Contending;
+        var state = InitialServiceState(started);
         Report = new HistoryReport(started.Cluster?.Id ?? 0, started.Cluster?.IsOriginal == true, state);
+    }
+
+    private ServiceState InitialServiceState(Started started)
+    {
+        if (!_yieldsTo.IsEmpty || started.IsRemoved) return ServiceState.Yielded;
+        if (started.History is null || _hasStoodDown) return ServiceState.Idle;
+        return ServiceState.Contending;
     }
 
     public void Handle(ClusterIdentified identified) =>
@@ -91,6 +100,8 @@ internal sealed class HistoryFilter
     {
         if (from.Index >= _peers.Length) NodeSet.Of(from).MakeRoomIn(ref _peers);
         var peer = _peers[from.Index] ??= new Peer();
+
+        // A node that predates cluster identities sends none in its heartbeats, so it must reject the peer explicitly.
         var isRefused = _predatesIdentities && theirs.History is { IsOriginal: true };
         if (isRefused) effects.Send(from, new HistoryDiffers(own.Incarnation));
         peer.Kinship = isRefused || peer.ForeignIn == theirs.Incarnation
@@ -100,7 +111,7 @@ internal sealed class HistoryFilter
         peer.Generation = theirs.Generation;
         peer.State = theirs.History?.State ?? ServiceState.Idle;
 
-        // A node that has stood down stores the generation of the survivors, and has other data.
+        // A node that a recovery left out stores the survivors' generation, but its data do not belong to that history.
         var isUnrelated = peer.Kinship is Kinship.Sibling or Kinship.Foreign
             || Generation?.Role == GenerationRole.StoodDown;
         _unrelated = isUnrelated ? _unrelated + from : _unrelated - from;
@@ -108,14 +119,17 @@ internal sealed class HistoryFilter
         if (peer is { Kinship: Kinship.Descendant, State: not ServiceState.Yielded, Generation: { } newer })
             effects.Raise(new NewerGenerationSeen(newer));
 
-        // Answer at once, before the peer has listened long enough to form a view and to fence.
+        // Answer an outdated or contending peer at once, before it has listened long enough to form a view and fence.
         var isAboutToRival = _unrelated.Contains(from)
             && peer.State == ServiceState.Contending && own.History?.State == ServiceState.Serving;
         if (peer.Kinship == Kinship.Ancestor || isAboutToRival) effects.Send(from, own);
         return peer is { Kinship: Kinship.Same, HasStoodDown: false } && !_hasStoodDown;
     }
 
-    /// <summary>Reports what has changed among the nodes that were heard within the timeout.</summary>
+    /// <summary>
+    /// Recomputes the rivals from the peers heard within the timeout. Raises <see cref="RivalsChanged"/> if they have
+    /// changed, and <see cref="RivalsGone"/> if this node no longer needs to stand down.
+    /// </summary>
     public void Review(Instant now, NodeSet others, TimeSpan timeout, Effects effects)
     {
         if (_unrelated.IsEmpty && _yieldsTo.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None)) return;
@@ -139,19 +153,25 @@ internal sealed class HistoryFilter
             effects.Raise(new RivalsGone());
         }
 
-        var rivals = (serving | contending).IsEmpty
-            ? RivalsChanged.None
-            : new(serving, contending, isOwnServed, serving.IsEmpty ? null : _peers[serving.Lowest.Index]?.Generation);
+        var rivals = RivalsChanged.None;
+        if (!(serving | contending).IsEmpty)
+        {
+            var generation = serving.IsEmpty ? null : _peers[serving.Lowest.Index]?.Generation;
+            rivals = new RivalsChanged(serving, contending, isOwnServed, generation);
+        }
+
         if (rivals == _rivals) return;
         _rivals = rivals;
         effects.Raise(rivals);
     }
 
+    /// <summary>Returns a warning for each rejected peer, or none if this node has stood down itself.</summary>
     public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
         (_hasStoodDown ? NodeSet.Empty : others)
         .Select(node => _peers.ElementAtOrDefault(node.Index) is { } peer ? WhyKeptOut(peer, nameOf(node)) : null)
         .OfType<Finding>();
 
+    // Returns null for a peer that is admitted. A generation that names no lost nodes comes from a restore.
     private Finding? WhyKeptOut(Peer peer, string name) => peer switch
     {
         { Kinship: Kinship.Same, HasStoodDown: false } => null,
@@ -174,7 +194,7 @@ internal sealed class HistoryFilter
 
         public Instant HeardAt { get; set; }
 
-        /// <summary>The incarnation that has sent <see cref="HistoryDiffers"/>.</summary>
+        /// <summary>The peer's incarnation that has sent <see cref="HistoryDiffers"/>; null if none has.</summary>
         public ulong? ForeignIn { get; set; }
 
         public bool HasStoodDown => State == ServiceState.Yielded || Generation?.Role == GenerationRole.StoodDown;

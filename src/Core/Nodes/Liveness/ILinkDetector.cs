@@ -1,11 +1,13 @@
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Decides how long one peer may be silent before it counts as dead (paper 4.2.1). Liveness clamps the limit between
-/// 1.25 heartbeat intervals and a token. A wrong limit can get a healthy node fenced, but violates no safety invariant.
+/// An extension point that decides how long one peer may be silent before it counts as dead (paper 4.2.1). Liveness
+/// clamps the limit between 1.25 heartbeat intervals and the token timeout. A wrong limit can get a healthy node
+/// fenced, but violates no safety invariant. Plug-ins register a detector with <see cref="LivenessKinds.With"/>.
 /// </summary>
 public interface ILinkDetector
 {
+    /// <summary>The silence after which the peer should currently count as dead.</summary>
     TimeSpan Limit { get; }
 
     /// <summary>

@@ -6,8 +6,14 @@ namespace Ocf.Nodes;
 internal enum Impairment
 {
     None,
+
+    /// <summary>The node's network interface has lost its link.</summary>
     NoCarrier,
+
+    /// <summary>Many of the node's timers fire late.</summary>
     SlowProcessor,
+
+    /// <summary>The links to most peers lose many heartbeats.</summary>
     BadLinks,
 }
 
@@ -15,23 +21,27 @@ internal enum Impairment
 internal sealed record ImpairmentChanged(Impairment Impairment) : Event;
 
 /// <summary>
-/// Determines whether this node is impaired, and reports changes. An impaired node lets a healthy one win every race.
+/// Determines for <see cref="HeartbeatLiveness"/> whether this node is impaired, and reports changes. The purpose is
+/// that an impaired node lets a healthy one win every race, such as the race to fence each other.
 /// </summary>
 internal sealed class ImpairmentWatch
 {
     private Impairment _reported;
 
-    /// <summary>Raises an event if the impairment has changed.</summary>
-    /// <param name="connectivity">The current connectivity of this node.</param>
+    /// <summary>Raises <see cref="ImpairmentChanged"/> if the impairment differs from the last one reported.</summary>
     public void Judge(Connectivity connectivity, bool hasCarrier, Effects effects)
     {
-        var impairment = !hasCarrier ? Impairment.NoCarrier
-            : connectivity.Said[connectivity.Self.Index].HasSlowProcessor ? Impairment.SlowProcessor
-            : HasBadLinksToMostPeers(connectivity) ? Impairment.BadLinks
-            : Impairment.None;
+        var impairment = DetectImpairment(connectivity, hasCarrier);
         if (impairment == _reported) return;
         _reported = impairment;
         effects.Raise(new ImpairmentChanged(impairment));
+    }
+
+    private static Impairment DetectImpairment(Connectivity connectivity, bool hasCarrier)
+    {
+        if (!hasCarrier) return Impairment.NoCarrier;
+        if (connectivity.Said[connectivity.Self.Index].HasSlowProcessor) return Impairment.SlowProcessor;
+        return HasBadLinksToMostPeers(connectivity) ? Impairment.BadLinks : Impairment.None;
     }
 
     /// <summary>
@@ -40,7 +50,9 @@ internal sealed class ImpairmentWatch
     /// </summary>
     private static bool HasBadLinksToMostPeers(Connectivity connectivity)
     {
-        var peers = connectivity.Hears | (connectivity.Said[connectivity.Self.Index].Doubts - connectivity.Self);
+        var ownHeartbeat = connectivity.Said[connectivity.Self.Index];
+        var lossyPeers = ownHeartbeat.Doubts - connectivity.Self;
+        var peers = connectivity.Hears | lossyPeers;
         var badLinks = connectivity.BadLinksOf(connectivity.Self, peers, connectivity.Hears).Count;
         return badLinks > 1 && 2 * badLinks > peers.Count;
     }

@@ -5,8 +5,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Rejects a peer whose incarnation number is below one that the cluster remembers, and sends it the higher number.
-/// Such a node has a new or outdated disk and a clock that is behind. If it became a member, what is known about the
-/// higher incarnation would make it count as off while it runs resources.
+/// Such a node has a new or outdated disk and a clock that is behind. If it became a member, an old proof that the
+/// higher incarnation is off would apply to it, and it would count as off while it runs resources.
 /// </summary>
 internal sealed class IncarnationFilter
 {
@@ -16,11 +16,13 @@ internal sealed class IncarnationFilter
         + "disk and a clock that is behind; {remedy}",
         "set its clock and restart it, or upgrade it");
 
+    // By node index: the highest incarnation that the cluster remembers.
     private ulong[] _last = [];
 
     // Rejected peers whose release is too old to be sent the higher number.
     private NodeSet _stuck;
 
+    /// <summary>Merges in a list of incarnations by node index, keeping the higher number for each node.</summary>
     public void Learn(IReadOnlyList<ulong> last)
     {
         if (last.Count > _last.Length) Array.Resize(ref _last, last.Count);
@@ -29,17 +31,25 @@ internal sealed class IncarnationFilter
 
     /// <summary>
     /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not. A delayed packet of an
-    /// earlier incarnation is rejected too, but later incarnations ignore that rejection.
+    /// earlier incarnation is rejected too, but later incarnations ignore that rejection. <paramref name="heard"/> is
+    /// the highest incarnation of the peer that this node has heard, and <paramref name="isHeard"/> is true if that
+    /// incarnation is still running.
     /// </summary>
-    /// <param name="heard">The highest incarnation of the peer that this node has heard.</param>
-    /// <param name="isHeard">True if that incarnation is still running.</param>
     public bool Admits(NodeId from, Heartbeat beat, ulong heard, bool isHeard, Effects effects)
     {
         var last = Math.Max(heard, from.Index < _last.Length ? _last[from.Index] : 0);
         _stuck -= from;
         if (beat.Incarnation >= last) return true;
-        if (beat.Newest < FeatureLevel.IncarnationFloors) _stuck |= isHeard ? NodeSet.Empty : NodeSet.Of(from);
-        else if (last <= Incarnations.Max) effects.Send(from, new IncarnationTooLow(beat.Incarnation, last));
+        if (beat.Newest < FeatureLevel.IncarnationFloors)
+        {
+            // The peer's release does not understand the rejection, so only the administrator can help.
+            if (!isHeard) _stuck |= NodeSet.Of(from);
+        }
+        else if (last <= Incarnations.Max)
+        {
+            effects.Send(from, new IncarnationTooLow(beat.Incarnation, last));
+        }
+
         return false;
     }
 

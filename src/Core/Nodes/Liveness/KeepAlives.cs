@@ -3,22 +3,23 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Sends keep-alives between heartbeats when the token is long. Otherwise silence would be measured from the last
-/// heartbeat before an outage to the first one after it, and 6 s without a link could get a node fenced despite a token
-/// of 10 s (an-outage-of-nearly-a-token-stops-nothing).
+/// Sends keep-alives between heartbeats when the token timeout is long. Otherwise silence would be measured from the
+/// last heartbeat before an outage to the first one after it, and 6 s without a link could get a node fenced despite a
+/// token of 10 s (scenario an-outage-of-nearly-a-token-stops-nothing).
 /// </summary>
 internal static class KeepAlives
 {
     private const int MostInBeat = 10;
 
     /// <summary>
-    /// How many keep-alive requests are sent at once. With two heartbeats, four packets must then be lost, as many as
-    /// for a token of silence.
+    /// How many keep-alive requests are sent at once. Together with two missed heartbeats, four packets must then be
+    /// lost before a peer counts as dead, which is as many as for a full token timeout.
     /// </summary>
     private const int Questions = 2;
 
     /// <summary>
-    /// The heartbeat interval of the default token, so that no longer token causes more packets than the default.
+    /// The target time between two packets. It is the heartbeat interval of the default token, so that a longer token
+    /// never causes more packets than the default.
     /// </summary>
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(200);
 
@@ -26,12 +27,17 @@ internal static class KeepAlives
     public static void Arm(TimeSpan heartbeat, Effects effects)
     {
         Invariant.That(heartbeat > TimeSpan.Zero, heartbeat);
+
+        // Divide the heartbeat interval by the target time, rounding up.
         var parts = (int)Math.Min((heartbeat.Ticks - 1) / Gap.Ticks + 1, MostInBeat);
         var interval = new TimeSpan(heartbeat.Ticks / parts);
         if (parts > 1) effects.After(interval, new KeepAliveDue(interval, parts - 1));
     }
 
-    /// <param name="heard">By node index: the last heartbeat of each peer.</param>
+    /// <summary>
+    /// Sends a keep-alive to the peers, and schedules the next one. <paramref name="heard"/> has the last heartbeat of
+    /// each peer, by node index.
+    /// </summary>
     public static void Send(KeepAliveDue due, NodeSet peers, Heartbeat[] heard, ulong incarnation, Effects effects)
     {
         Invariant.That(due.Left > 0, due.Left);
@@ -42,7 +48,7 @@ internal static class KeepAlives
     /// <summary>
     /// Requests a keep-alive from peers that have missed a heartbeat. A link detector may declare a peer dead after two
     /// missed heartbeats, and a link with 1 % loss soon drops two in a row
-    /// (adaptive-liveness-keeps-a-pair-on-a-lossy-link).
+    /// (scenario adaptive-liveness-keeps-a-pair-on-a-lossy-link).
     /// </summary>
     public static void Ask(NodeSet peers, Heartbeat[] heard, ulong incarnation, Effects effects)
     {

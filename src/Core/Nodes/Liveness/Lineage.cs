@@ -17,10 +17,12 @@ internal enum Kinship
 }
 
 /// <summary>
-/// Identifies a history and its ancestry. Histories are ordered by ancestry and not by number, because of two
-/// independent recoveries the later one may have the lower number.
+/// Identifies a node's history and its ancestry, so that <see cref="HistoryFilter"/> can compare two nodes. Histories
+/// are ordered by ancestry and not by generation number, because the later of two independent recoveries may have the
+/// lower number.
 /// </summary>
 /// <param name="Cluster">The cluster's id, or zero while the node knows none.</param>
+/// <param name="Generation">Null if the cluster was never recovered or restored.</param>
 /// <param name="Level">The protocol level in force at the node.</param>
 internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Generation, int Level)
 {
@@ -40,8 +42,10 @@ internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Genera
     {
         if (Cluster != 0 && other.Cluster != 0 && Cluster != other.Cluster) return Kinship.Foreign;
         if (Number == other.Number) return Kinship.Same;
-        if (!HasAncestry || !other.HasAncestry || Generation?.IsTwinOf(other.Generation) == true)
-            return other.Number > Number ? Kinship.Descendant : Kinship.Ancestor;
+
+        // Twins come from the same recovery command, run on two survivors. The one with the higher number wins.
+        var comparesByNumber = !HasAncestry || !other.HasAncestry || Generation?.IsTwinOf(other.Generation) == true;
+        if (comparesByNumber) return other.Number > Number ? Kinship.Descendant : Kinship.Ancestor;
         if (other.Generation?.Ancestors.Contains(Number) == true) return Kinship.Descendant;
         if (Generation?.Ancestors.Contains(other.Number) == true) return Kinship.Ancestor;
         return Kinship.Sibling;

@@ -4,10 +4,16 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The periodic sign that a node is alive. It carries the sender's incarnation, the nodes that it hears, and what the
-/// layer above wants all nodes to know (<see cref="BeaconSet"/>). Two nodes are in contact only when each hears the
+/// The periodic sign that a node is alive. It carries the sender's incarnation, the nodes that it hears, and what
+/// membership wants all nodes to know (<see cref="BeaconSet"/>). Two nodes are in contact only when each hears the
 /// other, so both ends treat a one-way link the same way.
 /// </summary>
+/// <param name="Configuration">The hash of the sender's settings, by which peers detect differences.</param>
+/// <param name="Hears">The peers whose heartbeats the sender receives.</param>
+/// <param name="Beacon">
+/// The sender's view as <see cref="ViewId.Packed"/>, possibly with the flag <see cref="ViewId.Spent"/>. Zero before its
+/// first view.
+/// </param>
 /// <param name="Oldest">The oldest protocol level that the sender speaks.</param>
 /// <param name="Newest">The newest protocol level that the sender speaks.</param>
 /// <param name="Level">The protocol level in force at the sender.</param>
@@ -19,9 +25,10 @@ namespace Ocf.Nodes;
 /// <param name="HasSlowProcessor">Many timers of the sender are late.</param>
 /// <param name="Echo">Measures round-trip times. Present only in the first heartbeat of a round.</param>
 /// <param name="Narrow">
-/// The nodes in <c>Doubts</c> from which the sender has received no large packets for a long time.
+/// The nodes in <c>Doubts</c> from which the sender has received no large packets for a long time. Such a link is
+/// called narrow.
 /// </param>
-/// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
+/// <param name="HasStalled">True if a message could not be delivered over one of those narrow links.</param>
 /// <param name="Generation">Absent until the cluster is recovered or restored.</param>
 /// <param name="History">Absent below protocol level 4.</param>
 /// <param name="Watchdog">
@@ -60,6 +67,7 @@ public sealed partial record Heartbeat(
         .. Enumerable.Repeat(None, Math.Max(0, nodes.IndexLimit - heartbeats.Length)),
     ];
 
+    /// <summary>Returns this heartbeat with <see cref="Hears"/> restricted to the given nodes.</summary>
     internal Heartbeat Among(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };
 
     /// <summary>Returns whether another heartbeat reports the same state, ignoring its round and echo.</summary>
@@ -67,11 +75,12 @@ public sealed partial record Heartbeat(
         && Beacon == other.Beacon && Newest == other.Newest && Refuses == other.Refuses && JudgesAs(other)
         && Configuration == other.Configuration;
 
+    /// <summary>Returns whether another heartbeat reports the same link, disk and processor faults.</summary>
     internal bool JudgesAs(Heartbeat other) =>
         Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow
         && HasStalled == other.HasStalled;
 
-    /// <summary>The beacon and the generation are ids of views, which have 32 bits.</summary>
+    /// <summary>Range-checks the numbers. The beacon and the generation are view ids, which have 32 bits.</summary>
     internal override bool IsPlausible =>
         Incarnations.IsPlausible(Incarnation) && Math.Max(Beacon, Generation?.Number ?? 0) <= uint.MaxValue;
 }
@@ -86,14 +95,15 @@ public sealed partial record Goodbye(ulong Incarnation) : Message;
 [Wire(1, 20), Since(3)]
 internal sealed partial record DetachGoodbye(ulong Incarnation) : Message;
 
-/// <summary>Time for the next heartbeat, and to see which peers have been silent.</summary>
+/// <summary>The timer for sending the next heartbeat and checking which peers have been silent.</summary>
 public sealed record BeatDue : Alarm
 {
     public static BeatDue Instance { get; } = new();
 }
 
 /// <summary>
-/// Asks the layer above for a test write, because liveness itself may not write. The answer is <c>DiskAnswered</c>.
+/// Asks membership for a test write to measure the disk, because liveness itself may not write. The answer is
+/// <see cref="DiskAnswered"/>.
 /// </summary>
 public sealed record DiskAsked : Event
 {
@@ -101,8 +111,8 @@ public sealed record DiskAsked : Event
 }
 
 /// <summary>
-/// The test write is durable. This follows from the fact that liveness receives an event only once the writes that
-/// caused it are durable.
+/// Reports that the test write requested by <see cref="DiskAsked"/> is durable. It is raised together with the write,
+/// but liveness receives an event only once the writes that caused it are on disk.
 /// </summary>
 public sealed record DiskAnswered : Event
 {
@@ -121,7 +131,8 @@ public sealed record CarrierChanged(bool IsUp) : Event;
 /// <summary>The timer for the moment at which a peer's silence may exceed its limit.</summary>
 public sealed record SilenceDue(Instant At) : Alarm;
 
-/// <summary>Raised by the layer above to set a number, the beacon, that every heartbeat carries.</summary>
+/// <summary>Raised by membership to set the values that this node's heartbeats announce.</summary>
+/// <param name="Value">The new <see cref="Heartbeat.Beacon"/>, which identifies this node's view.</param>
 /// <param name="Level">The protocol level in force, which heartbeats also carry.</param>
 /// <param name="Refuses">The nodes with which this node refuses to be in a view, which heartbeats also carry.</param>
 /// <param name="IsMajority">True if a majority of the nodes are in this node's view.</param>
@@ -137,15 +148,18 @@ public abstract record Departing : Event
     internal bool Detaches { get; init; }
 
     /// <summary>
-    /// Whether nothing runs here any more, so that the next incarnation gets a new <see cref="Started.Boot"/>. Counting
-    /// as off is not enough: a node that is fenced from its storage counts as off while it still has instances to stop.
+    /// Whether nothing runs here any more, so that the next incarnation gets a new <see cref="Started.Boot"/>. This is
+    /// stricter than counting as off: a node that is fenced from its storage counts as off while it still has resource
+    /// instances to stop.
     /// </summary>
     internal bool EndsBoot { get; init; } = true;
 
-    /// <summary>The others may rely on a watchdog that an earlier incarnation has started.</summary>
+    /// <summary>
+    /// Whether the watchdog must stay armed, because other nodes may rely on one that an earlier incarnation started.
+    /// </summary>
     internal bool KeepsWatchdog { get; init; }
 
-    /// <summary>The daemon does not end, but begins a new incarnation.</summary>
+    /// <summary>Whether the daemon begins a new incarnation instead of exiting.</summary>
     internal bool Restarts { get; init; }
 
     /// <summary>
@@ -165,7 +179,10 @@ internal sealed record PeersFenced(NodeSet Nodes) : Event;
 /// </summary>
 public sealed record GoodbyeSaid : Event;
 
-/// <summary>Which nodes hear which has changed, or a peer has started again, or its beacon has changed.</summary>
+/// <summary>
+/// Raised by liveness with a new snapshot whenever the set of nodes that some node hears has changed, a peer has
+/// restarted, or a peer's <see cref="Heartbeat.Beacon"/> has changed.
+/// </summary>
 public sealed record ConnectivityChanged(Connectivity Connectivity) : ContactsChanged
 {
     public override NodeSet Reachable => Connectivity.Reachable;
@@ -209,7 +226,7 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     /// </summary>
     internal bool IsPremature { get; init; }
 
-    /// <summary>The peer has quorum. False below protocol level 4.</summary>
+    /// <summary>Whether the peer has quorum. Always false below protocol level 4.</summary>
     internal bool IsServing { get; init; }
 }
 
@@ -220,10 +237,13 @@ public sealed record PeerReconfigured(NodeId Node) : Event;
 /// <param name="Life">The incarnation that has left.</param>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
 
-/// <summary>A member is handing over because its configuration differs, and must stay in contact meanwhile.</summary>
+/// <summary>
+/// Asks liveness to tolerate configuration differences for a while. A member is handing over because its configuration
+/// differs, and must stay in contact meanwhile.
+/// </summary>
 internal sealed record DifferencesExpected : Event;
 
-/// <summary>This node is on probation, and makes no new contact with these peers.</summary>
+/// <summary>Makes liveness establish no new contact with these peers, because this node is on probation.</summary>
 /// <param name="OnlyWithQuorum">
 /// If true, only peers that have quorum are ignored, because the others may need this node's vote.
 /// </param>

@@ -4,10 +4,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>The kinds of <see cref="HeartbeatLiveness"/>. They differ in how long a peer may be silent.</summary>
+/// <summary>
+/// Registers the variants of the liveness component, <see cref="HeartbeatLiveness"/>. They differ in how long a peer
+/// may be silent.
+/// </summary>
 public static class LivenessKinds
 {
-    /// <summary>Each peer may be silent for a token.</summary>
+    /// <summary>The variant with a fixed timeout: each peer may be silent for the token timeout.</summary>
     public static ComponentKind Fixed { get; } = new("liveness", "heartbeat", Family: 1)
     {
         RunsOnRemoteNodes = true,
@@ -34,7 +37,7 @@ public static class LivenessKinds
         HearsLate = true,
     };
 
-    /// <summary>A peer whose heartbeats arrive steadily is declared dead sooner.</summary>
+    /// <summary>The variant that declares a peer dead sooner if its heartbeats have been arriving steadily.</summary>
     public static ComponentKind Adaptive { get; } =
         With("adaptive", (node, _) => new RhythmDetector(node.Configuration.Timing));
 

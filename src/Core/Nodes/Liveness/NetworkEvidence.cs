@@ -3,18 +3,22 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>How well one of several networks carries the packets of a peer (paper 4.2.1 and 4.2.2).</summary>
+/// <summary>
+/// How well one of several redundant networks carries the packets of a peer (paper 4.2.1 and 4.2.2). It is measured
+/// with <see cref="NetworkBeat"/> messages, called beats below.
+/// </summary>
 public enum NetworkCondition
 {
+    /// <summary>The peer's beats arrive on this network in time.</summary>
     Up,
 
     /// <summary>
-    /// A quarter of the last twenty beats were lost or late on this network, and the count has not yet fallen to one.
+    /// At least five of the last twenty beats were lost or late on this network. It is up again when at most one is.
     /// </summary>
     Lossy,
 
     /// <summary>
-    /// The last five beats arrived only on other networks, or the last twenty if this network was lossy.
+    /// The last five beats arrived only on other networks. A lossy network is down only after twenty such beats.
     /// </summary>
     Down,
 }
@@ -46,12 +50,12 @@ public sealed partial record NetworkEvidence(
 }
 
 /// <summary>
-/// Tests one network. One is sent for each network with each regular heartbeat. It travels on that network only,
-/// whereas every other message travels on all of them.
+/// A small packet that tests one network. With each regular heartbeat, a node sends one beat on each network. A beat
+/// travels on its own network only, whereas every other message travels on all of them.
 /// </summary>
 /// <param name="Network">The index of the network in the configuration.</param>
 /// <param name="Number">Grows with each heartbeat of an incarnation, and is the same on all networks.</param>
-/// <param name="Impaired">By network: the peers for which the sender finds it lossy or down.</param>
+/// <param name="Impaired">By network index: the peers for which the sender finds that network lossy or down.</param>
 [Wire(1, 4), Since(2)]
 public sealed partial record NetworkBeat(
     [Max(ClusterConfiguration.MaxNetworks - 1)] int Network,

@@ -14,6 +14,10 @@ internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
 
     public IReadOnlyList<string> Names => names;
 
+    /// <summary>
+    /// Sends one <see cref="NetworkBeat"/> per network to the peers. Each beat reports this node's findings on all
+    /// networks, so that a peer learns about a failed network through the remaining ones.
+    /// </summary>
     public void Beat(NodeSet peers, ulong incarnation, ulong number, Effects effects)
     {
         Invariant.That(names.Count > 1 && !peers.Contains(self));
@@ -55,6 +59,7 @@ internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
     public NetworkEvidence[] EvidenceOf(NodeId peer, Instant now)
     {
         Invariant.That(peer != self);
-        return _peers[peer.Index] is { } known ? [.. names.Select((name, i) => known.EvidenceOf(i, name, now))] : [];
+        if (_peers[peer.Index] is not { } known) return [];
+        return [.. names.Select((name, i) => known.EvidenceOf(i, name, now))];
     }
 }

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Holds this node's heartbeat interval and the time for which its peers may be silent. While the nodes change to a new
-/// token, each sends at the shorter interval and applies the longer timeout
-/// (a-new-token-makes-no-node-suspect-another).
+/// Holds this node's heartbeat interval and its token timeout, the time for which a peer may be silent. Nodes apply a
+/// new token at different times. During that transition each node sends at the shorter interval and uses the longer
+/// timeout, so that none is suspected (scenario a-new-token-makes-no-node-suspect-another).
 /// </summary>
 internal sealed class Pace(TimingOptions timing)
 {
@@ -26,8 +26,10 @@ internal sealed class Pace(TimingOptions timing)
     /// </summary>
     public bool IsUneven { get; private set; }
 
-    /// <summary>Starts the change to new timing options.</summary>
-    /// <param name="allHaveIt">The time by which the other nodes will have applied them.</param>
+    /// <summary>
+    /// Starts the transition to new timing options. <paramref name="allHaveIt"/> is the time by which the other nodes
+    /// will have applied them.
+    /// </summary>
     public void ApplyTiming(Instant now, TimingOptions next, Instant allHaveIt)
     {
         Invariant.That(allHaveIt > now);
@@ -42,7 +44,7 @@ internal sealed class Pace(TimingOptions timing)
         if (next.Heartbeat < Heartbeat) Heartbeat = next.Heartbeat;
     }
 
-    /// <summary>Advances the change to the new token. Called at each heartbeat while <c>IsUneven</c> is true.</summary>
+    /// <summary>Advances the transition. Called at each heartbeat while <see cref="IsUneven"/> is true.</summary>
     public void Advance(Instant now)
     {
         Invariant.That(IsUneven && _switchAt < _evenAt);

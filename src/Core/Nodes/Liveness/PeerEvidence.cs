@@ -3,11 +3,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>How a node judges a peer (paper 4.2.1: "finer-grained data" than alive or dead).</summary>
+/// <summary>
+/// How a node assesses a peer, in more detail than alive or dead (paper 4.2.1). "Token" is the timeout after which a
+/// silent peer is lost.
+/// </summary>
 public enum PeerCondition
 {
     /// <summary>The peer has not been heard since this node started.</summary>
     Unknown,
+
+    /// <summary>The peer's heartbeats arrive in time.</summary>
     Alive,
 
     /// <summary>The peer has been silent for half a token. It still counts as heard.</summary>
@@ -19,7 +24,7 @@ public enum PeerCondition
     /// <summary>The peer is heard again after a silence, but not yet for long enough to count.</summary>
     Returning,
 
-    /// <summary>The peer has said goodbye.</summary>
+    /// <summary>The peer has announced that it is leaving on purpose.</summary>
     Left,
 }
 
@@ -62,14 +67,14 @@ public sealed partial record PeerEvidence(
     [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NetworkEvidence> Networks,
     bool IsRouter = false)
 {
-    /// <summary>The peer is alive, and neither end has a complaint.</summary>
+    /// <summary>Whether the peer is alive, and no link, network, disk or processor fault is reported.</summary>
     public bool IsWell =>
         Condition == PeerCondition.Alive && !(IsImpaired || HasSlowDisk || HasSlowProcessor)
         && Networks.All(network => network.Complaint is null);
 
     internal bool IsHeard => Condition is PeerCondition.Alive or PeerCondition.Suspect;
 
-    /// <summary>The link as a whole loses packets in either direction, or is one-way.</summary>
+    /// <summary>Whether the link as a whole loses packets in either direction, or is one-way.</summary>
     internal bool IsImpaired => IsLossy || IsLossyThere || IsOneWay;
 
     /// <summary>The condition and its reasons as readable text, such as "dead: no heartbeat within 1000 ms".</summary>

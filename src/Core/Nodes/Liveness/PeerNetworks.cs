@@ -4,17 +4,21 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Compares the networks on which one peer's beats arrive (paper 4.2.1). Only beats that arrived on at least one
-/// network count, so a dead peer or a partition is not mistaken for a network's fault.
+/// Tracks, for <see cref="NetworkWatch"/>, on which networks the <see cref="NetworkBeat"/> messages of one peer arrive
+/// (paper 4.2.1). Only beats that arrived on at least one network count, so a dead peer or a partition is not mistaken
+/// for a network's fault.
 /// </summary>
 internal sealed class PeerNetworks(NodeId self, int count)
 {
+    // Masks for the bits of missed beats: the window of the last twenty beats, and the last five beats.
     private const uint Kept = (1 << BeatHistory.KeptBeats) - 1;
     private const uint LastFive = 0b11111;
     private const int MissedToBecomeLossy = 5;
     private const int MissedToRecover = 1;
 
     private readonly Link[] _links = new Link[count];
+
+    // The newest beat that has arrived on any network, and when it first arrived.
     private (ulong Incarnation, ulong Number) _newest;
     private Instant _newestAt;
 
@@ -25,7 +29,6 @@ internal sealed class PeerNetworks(NodeId self, int count)
     public bool IsImpaired(int network) => IsImpairedHere(network) || _links[network].IsImpairedThere;
 
     /// <summary>Records a beat. One that arrives after its successor is late, and counts as lost.</summary>
-    /// <param name="heartbeat">The time between two beats.</param>
     /// <returns>True if the condition of a network has changed, at either end.</returns>
     public bool Receive(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
@@ -73,19 +76,26 @@ internal sealed class PeerNetworks(NodeId self, int count)
     }
 
     /// <summary>
-    /// Finishes counting the previous beat and starts a new one. A network's history survives a reboot of the peer.
+    /// Finishes counting the previous beat and starts a new one. Returns true if a network's condition has changed at
+    /// either end. A network's history survives a reboot of the peer.
     /// </summary>
     private bool BeginBeat(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
         Invariant.That(beat.Incarnation >= _newest.Incarnation);
-        // Count no losses in a burst: after a stall, a node reads all beats of one network before those of the next.
+        // Count no losses in a burst, where beats are at most a quarter of an interval apart. After a stall, a node
+        // reads all beats of one network before those of the next.
         var hadTime = _newest != default && 4 * (now - _newestAt).Ticks > heartbeat.Ticks;
         var hasChanged = false;
         for (var network = 0; network < count; network++)
         {
             ref var link = ref _links[network];
             var before = (link.Condition, link.IsImpairedThere);
-            if (hadTime) link.Missed = (link.Missed << 1 | (link.HasNewest ? 0U : 1U)) & Kept;
+            if (hadTime)
+            {
+                var missedBit = link.HasNewest ? 0U : 1U;
+                link.Missed = (link.Missed << 1 | missedBit) & Kept;
+            }
+
             link.HasNewest = false;
             link.Condition = Judge(link.Condition, link.Missed);
             link.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
@@ -97,7 +107,8 @@ internal sealed class PeerNetworks(NodeId self, int count)
         return hasChanged;
     }
 
-    /// <param name="Missed">A bit for each beat that did not come in time, the newest lowest.</param>
+    /// <summary>The state of one network between the peer and this node.</summary>
+    /// <param name="Missed">One bit per beat, set if it was lost or late. The lowest bit is the newest.</param>
     /// <param name="HasNewest">Whether the peer's newest beat has arrived on this network.</param>
     private record struct Link(
         NetworkCondition Condition, uint Missed, bool HasNewest, Instant? LastHeard, TimeSpan Lag,

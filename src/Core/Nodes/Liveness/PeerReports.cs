@@ -26,6 +26,7 @@ internal sealed class PeerReports(
         "large-packets-lost", "gets no large packets from {peers}; {remedy}",
         "raise the MTU of the path to at least 1280");
 
+    // What was last reported: the assessment of each peer by node index, and the failure detector's two sets.
     private Judgement[] _reported = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
 
@@ -35,7 +36,7 @@ internal sealed class PeerReports(
     /// <summary>Whether something that affects an assessment may have changed since the last report.</summary>
     public bool HasUpdates { get; set; }
 
-    /// <summary>Null with a single network.</summary>
+    /// <summary>The monitor of redundant networks; null if there is only one network.</summary>
     public NetworkWatch? Networks { get; private set; } = networks.Count > 1 ? new(self, networks) : null;
 
     public IEnumerable<Finding> Findings
@@ -45,7 +46,8 @@ internal sealed class PeerReports(
             Invariant.That(!probes.Narrow.Contains(self));
             foreach (var finding in OfNetworks) yield return finding;
             if (disk.IsSlow) yield return SlowDisk.Of();
-            if ((probes.Narrow & detector.Hears) is { IsEmpty: false } narrow) yield return LowMtu.Of(NamesOf(narrow));
+            var narrow = probes.Narrow & detector.Hears;
+            if (!narrow.IsEmpty) yield return LowMtu.Of(NamesOf(narrow));
         }
     }
 
@@ -62,6 +64,7 @@ internal sealed class PeerReports(
         others = peers;
         heard = heartbeats;
         peers.MakeRoomIn(ref _reported);
+
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
         Networks = next.Count > 1 ? new(self, next) : null;
         HasUpdates = true;
@@ -79,8 +82,8 @@ internal sealed class PeerReports(
     }
 
     /// <summary>
-    /// Raises an event for each peer whose assessment has changed. Once per heartbeat is often enough, and keeps out of
-    /// the log the moment in which only one of two connecting nodes hears the other.
+    /// Raises an event for each peer whose assessment has changed. It is called only once per heartbeat, so that the
+    /// log does not show the brief moment in which only one of two connecting nodes hears the other.
     /// </summary>
     public void ReportChanges(Instant now, Effects effects)
     {
@@ -114,10 +117,15 @@ internal sealed class PeerReports(
         var values = new List<StatusValue>();
         if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
         if (Networks is { } watch)
-            values.Add(ImpairedLinks.Of(
-                watch.Names.Select((_, i) => watch.ImpairedOn(i, detector.Hears).Count).Sum()));
+        {
+            var impairedPerNetwork = watch.Names.Select((_, i) => watch.ImpairedOn(i, detector.Hears).Count);
+            values.Add(ImpairedLinks.Of(impairedPerNetwork.Sum()));
+        }
         else if ((detector.Lossy & detector.Hears) is { IsEmpty: false } lossy)
+        {
             values.Add(ImpairedLinks.Of(lossy.Count));
+        }
+
         foreach (var peer in detector.Hears)
             if (trips.To(peer) is { } trip)
                 values.Add(new($"microseconds to {nameOf(peer)} and back", trip.Ticks / TimeSpan.TicksPerMicrosecond));
@@ -164,11 +172,16 @@ internal sealed class PeerReports(
         var heartbeat = heard[peer.Index];
         var isHeard = detector.Hears.Contains(peer);
         return new Judgement(
-            detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && heartbeat.Doubts.Contains(self),
-            isHeard && !heartbeat.Hears.Contains(self), isHeard && heartbeat.Doubts.Contains(peer),
-            isHeard && heartbeat.HasSlowProcessor, !isHeard && !detector.HasCarrier);
+            Condition: detector.ConditionOf(peer),
+            IsLossy: detector.Lossy.Contains(peer),
+            IsLossyThere: isHeard && heartbeat.Doubts.Contains(self),
+            IsOneWay: isHeard && !heartbeat.Hears.Contains(self),
+            HasSlowDisk: isHeard && heartbeat.Doubts.Contains(peer), // A node with a slow disk lists itself.
+            HasSlowProcessor: isHeard && heartbeat.HasSlowProcessor,
+            LacksCarrier: !isHeard && !detector.HasCarrier);
     }
 
+    /// <summary>The fields of <see cref="PeerEvidence"/> whose change causes a report.</summary>
     private readonly record struct Judgement(
         PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk,
         bool HasSlowProcessor, bool LacksCarrier);

@@ -2,13 +2,18 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>What a node has heard of one incarnation of a peer, and how good the link from it is.</summary>
+/// <summary>
+/// The <see cref="FailureDetector"/>'s record of one incarnation of a peer: when it was last heard, and how good the
+/// link from it is. Durations are counted in tokens, that is, in multiples of the token timeout.
+/// </summary>
 internal struct PeerState
 {
     // A flapping link must stay up exponentially longer before it counts again, up to 2^3 tokens, so that not every
     // flap causes a view change. With a higher limit, a node that has long been healthy would be fenced before it may
     // join.
     private const int MaxFlaps = 4;
+
+    // After this many tokens without a flap, the flap count is reset.
     private const int CalmTokens = 60;
     private const int MaxFlapsAfterRestart = 2;
 
@@ -20,7 +25,11 @@ internal struct PeerState
     private const int TokensBetweenOutages = 4;
 
     private BeatHistory _beats;
+
+    // The time from the last heartbeat to the last keep-alive.
     private TimeSpan _keptAlive;
+
+    // When the losses of an outage were last discounted, and since when the link has been up without a flap.
     private Instant? _forgivenAt;
     private Instant _heardSince;
     private int _flaps;
@@ -29,15 +38,16 @@ internal struct PeerState
 
     public Instant LastHeard { get; set; }
 
-    /// <summary>The time of the peer's last heartbeat, or of a later <see cref="KeepAlive"/>.</summary>
+    /// <summary>The time of the peer's last heartbeat, or of a later keep-alive.</summary>
     public readonly Instant SilentSince => LastHeard + _keptAlive;
 
+    /// <summary>Whether this incarnation has ever been heard.</summary>
     public bool IsHeard { get; private set; }
 
     /// <summary>Whether the peer's machine has reported a closed port, and nothing was heard since.</summary>
     public bool IsClosed { get; set; }
 
-    /// <summary>This node has lost its carrier, and has heard nothing of the peer since.</summary>
+    /// <summary>Whether this node has lost its carrier, and has heard nothing from the peer since.</summary>
     public bool IsCutOff { get; set; }
 
     public bool HasDeparted { get; set; }
@@ -45,7 +55,7 @@ internal struct PeerState
     /// <summary>Whether the peer's last heartbeat reported a slow processor.</summary>
     public bool HasSlowProcessor { get; set; }
 
-    /// <summary>Null if the peer may be silent for a token.</summary>
+    /// <summary>The adaptive timeout of this link; null if the timeout is a token.</summary>
     public ILinkDetector? Detector { get; set; }
 
     /// <summary>Whether the link has gone down and up, and has not been stable for long since.</summary>
@@ -69,10 +79,10 @@ internal struct PeerState
         };
     }
 
-    /// <summary>Records a heartbeat. Returns false if it is stale, because a later one has already arrived.</summary>
-    /// <param name="forgivesOutage">
-    /// If true, the heartbeats lost in a single long outage do not make the link lossy.
-    /// </param>
+    /// <summary>
+    /// Records a heartbeat. Returns false if it is stale, because a later one has already arrived. If
+    /// <paramref name="forgivesOutage"/> is true, the heartbeats lost in one long outage do not make the link lossy.
+    /// </summary>
     public bool Receive(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
@@ -93,8 +103,10 @@ internal struct PeerState
         return true;
     }
 
-    /// <summary>Records a keep-alive, which moves the start of the silence forward.</summary>
-    /// <param name="most">The most by which it may move, so that keep-alives alone cannot keep a peer alive.</param>
+    /// <summary>
+    /// Records a keep-alive, which moves the start of the silence forward. It moves by at most
+    /// <paramref name="most"/>, so that keep-alives alone cannot keep a peer alive.
+    /// </summary>
     public void KeepAlive(Instant now, TimeSpan most) =>
         _keptAlive = new TimeSpan(Math.Clamp((now - LastHeard).Ticks, 0, most.Ticks));
 
@@ -105,10 +117,16 @@ internal struct PeerState
     /// </summary>
     public readonly bool IsLate(Instant now, TimeSpan limit) => 2 * (now - LastHeard).Ticks > limit.Ticks;
 
-    /// <summary>Whether the link has been stable for long enough since it last flapped.</summary>
-    /// <param name="isNeeded">True if the members are not a majority. One token is then always enough.</param>
-    public readonly bool HasHeld(Instant now, TimeSpan token, bool isNeeded) =>
-        _flaps == 0 || (now - _heardSince).Ticks >= token.Ticks << (isNeeded ? 0 : _flaps - 1);
+    /// <summary>
+    /// Whether the link has been up for long enough since it last flapped. The required time doubles with each flap.
+    /// If <paramref name="isNeeded"/> is true, because the members are not a majority, one token is always enough.
+    /// </summary>
+    public readonly bool HasHeld(Instant now, TimeSpan token, bool isNeeded)
+    {
+        if (_flaps == 0) return true;
+        var doublings = isNeeded ? 0 : _flaps - 1;
+        return (now - _heardSince).Ticks >= token.Ticks << doublings;
+    }
 
     /// <summary>
     /// Reassesses the link at each heartbeat of this node. Returns true if it loses many heartbeats, false if almost
@@ -127,10 +145,13 @@ internal struct PeerState
         _beats.NextInterval();
         if (_beats.Missed <= MissedToTrust) return false;
         // The first heartbeats lost to a partition say nothing about the link's quality. Counting them would exclude a
-        // member as lossy at the start of a partition (a-node-that-reaches-both-partitions-is-not-fenced).
+        // member as lossy at the start of a partition (scenario a-node-that-reaches-both-partitions-is-not-fenced).
         return _beats.Missed >= MissedToDoubt && !IsLate(now, token) ? true : null;
     }
 
+    /// <summary>
+    /// Removes the latest outage from the loss statistics, unless the link had other losses or another recent outage.
+    /// </summary>
     private void Forgive(Instant now, TimeSpan token)
     {
         var without = _beats;

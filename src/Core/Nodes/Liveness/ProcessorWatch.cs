@@ -11,7 +11,7 @@ internal sealed class ProcessorWatch(TimingOptions timing)
 {
     private const uint Kept = (1u << BeatHistory.KeptBeats) - 1;
 
-    // One bit for each timer, the newest lowest.
+    // One bit per heartbeat timer, set if it fired late. The lowest bit is the newest.
     private uint _late;
 
     public bool IsSlow { get; private set; }
@@ -26,7 +26,9 @@ internal sealed class ProcessorWatch(TimingOptions timing)
 
     public void OnTimer(TimeSpan late)
     {
-        _late = (_late << 1 | (late > Tolerance ? 1u : 0)) & Kept;
-        IsSlow = IsSlow ? WasLate : 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;
+        var lateBit = late > Tolerance ? 1u : 0u;
+        _late = (_late << 1 | lateBit) & Kept;
+        if (IsSlow) IsSlow = WasLate;
+        else IsSlow = 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;
     }
 }

@@ -14,8 +14,8 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class RhythmDetector(TimingOptions timing) : ILinkDetector
 {
-    // The longest gap is tracked over the current and the previous period. During the first, shorter period the limit
-    // is at least a token.
+    // The longest gap is tracked over the current and the previous period, whose lengths are given in multiples of the
+    // token timeout. During the first, shorter period the limit is at least the token timeout.
     private const int TokensToLearn = 20;
     private const int TokensInPeriod = 300;
 
@@ -36,6 +36,7 @@ internal sealed class RhythmDetector(TimingOptions timing) : ILinkDetector
             _longest = timing.Heartbeat;
             _restOfPeriod = TokensInPeriod * timing.Token;
         }
-        Limit = 2 * (_longest > _longestBefore ? _longest : _longestBefore) + timing.Heartbeat / 4;
+        var longestRecentGap = _longest > _longestBefore ? _longest : _longestBefore;
+        Limit = 2 * longestRecentGap + timing.Heartbeat / 4;
     }
 }

@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Measures the round-trip time to each peer (paper 4.2.1) without extra packets. The first heartbeat of a round
-/// carries an <see cref="Echo"/>, which is a request to every peer and a reply to one of them, chosen round-robin.
+/// Measures the round-trip time to each peer (paper 4.2.1) without extra packets. A round is five heartbeats, and its
+/// first heartbeat carries an <see cref="Echo"/>. That heartbeat is both a request to every peer and the reply to one
+/// peer's request, chosen round-robin.
 /// </summary>
 internal sealed class RoundTrips(NodeId self, NodeSet nodes)
 {
@@ -16,6 +17,8 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
     // By node index: the round and arrival time of each peer's latest request.
     private (int Round, Instant At)[] _questions = new (int, Instant)[nodes.IndexLimit];
     private TimeSpan?[] _last = new TimeSpan?[nodes.IndexLimit];
+
+    // The peers whose latest request has not been answered.
     private NodeSet _asking;
 
     // The peers that have had their turn in the current round-robin cycle.
@@ -54,10 +57,12 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         _asking -= peer;
         _answered += peer;
         var (asked, at) = _questions[peer.Index];
-        Invariant.That(at <= now); // No peer could read a negative time.
-        return new Echo(peer, asked, (int)Math.Min((now - at).Ticks / TimeSpan.TicksPerMicrosecond, int.MaxValue));
+        Invariant.That(at <= now); // A negative time could not be decoded by any peer.
+        var heldMicroseconds = (now - at).Ticks / TimeSpan.TicksPerMicrosecond;
+        return new Echo(peer, asked, (int)Math.Min(heldMicroseconds, int.MaxValue));
     }
 
+    /// <summary>Queues the peer's request, and completes a measurement if the echo is a reply to this node.</summary>
     public void Receive(Instant now, NodeId from, ulong round, Echo echo)
     {
         Invariant.That(nodes.Contains(from) && echo.Round < KeptRounds);
@@ -73,7 +78,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
 /// <summary>The answer to the first heartbeat of a round.</summary>
 /// <param name="Node">The node that is answered; the sender if it has none to answer.</param>
 /// <param name="Round">The last three bits of that round.</param>
-/// <param name="HeldMicroseconds">From the arrival of that heartbeat until this answer.</param>
+/// <param name="HeldMicroseconds">The time from the arrival of that heartbeat until this answer.</param>
 [Wire, Since(2)]
 public readonly partial record struct Echo(
     NodeId Node, [Max(RoundTrips.KeptRounds - 1)] int Round, [Max(int.MaxValue)] int HeldMicroseconds);

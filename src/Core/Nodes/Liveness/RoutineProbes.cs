@@ -3,15 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Chooses which links are tested with a pair of <see cref="SizeProbe"/> messages even though no delivery has stalled
-/// (paper 4.2.1). Probing all links all the time would cost as much as the heartbeats.
+/// Chooses, for <see cref="SizeProbes"/>, which links get a routine test with one small and one large
+/// <see cref="SizeProbe"/> even though no delivery has stalled (paper 4.2.1). Probing all links all the time would cost
+/// as much as the heartbeats.
 /// </summary>
 internal sealed class RoutineProbes(NodeId self)
 {
-    // The ends of the links that were broken at the previous beat, and those of them that have already been probed.
+    // The nodes at the ends of links that were broken at the previous heartbeat, and those of them already probed.
     private NodeSet _lastEnds;
     private NodeSet _probedEnds;
 
+    // The peers from which a small probe has arrived, and those from which a large one has.
     private NodeSet _small;
     private NodeSet _large;
 
@@ -34,24 +36,26 @@ internal sealed class RoutineProbes(NodeId self)
     }
 
     /// <summary>
-    /// Starts a probing period, and returns the peer to probe: the next one by number. The resulting ring enters and
-    /// leaves every node and every site, so their faults are found in time
-    /// (lost-large-packets-are-found-before-a-failover).
+    /// Starts a probing period, and returns the peer to probe: the next one by node number, wrapping around. Together
+    /// the probes of all nodes form a ring that enters and leaves every node and every site, so their faults are found
+    /// in time (scenario lost-large-packets-are-found-before-a-failover).
     /// </summary>
     public NodeSet BeginPeriod(NodeSet peers)
     {
         Invariant.That(!peers.Contains(self));
         _probedEnds &= _lastEnds;
         var later = peers - NodeSet.FirstNodes(self.Index);
-        return peers.IsEmpty ? peers : NodeSet.Of((later.IsEmpty ? peers : later).Lowest);
+        if (peers.IsEmpty) return peers;
+        var successor = later.IsEmpty ? peers.Lowest : later.Lowest;
+        return NodeSet.Of(successor);
     }
 
     /// <summary>
     /// Returns the peers to probe because they or this node are at one end of a link that has been broken for two
-    /// beats. The other links of the two ends may show which end is at fault
-    /// (the-end-of-a-cut-that-loses-large-packets-is-left-out).
+    /// heartbeats. The other links of the two ends may show which end is at fault
+    /// (scenario the-end-of-a-cut-that-loses-large-packets-is-left-out). <paramref name="heard"/> has the last
+    /// heartbeat of each node, by node index.
     /// </summary>
-    /// <param name="heard">By node index: the last heartbeat of each node.</param>
     public NodeSet BesideNewBreaks(NodeSet peers, Heartbeat[] heard)
     {
         Invariant.That(heard[self.Index].Hears.Contains(peers));

@@ -10,12 +10,15 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// A single large probe ends a test, and the next pair is requested only when the previous one has arrived. More probes
-/// would saturate a slow link and stall more deliveries (probes-do-not-choke-a-slow-network).
+/// would saturate a slow link and stall more deliveries (scenario probes-do-not-choke-a-slow-network).
 /// </remarks>
 internal sealed class SizeProbes(NodeId self)
 {
+    // Time is counted in heartbeats. A passed test is valid for one period of ten token timeouts.
     private const int BeatsInToken = 5;
     private const int BeatsOfProof = 10 * BeatsInToken;
+
+    // After this many missing large probes in a row, all links are tested, or the link counts as narrow.
     private const int MissedToTestAll = 2;
     private const int MissedToDoubt = 5;
 
@@ -44,7 +47,8 @@ internal sealed class SizeProbes(NodeId self)
     // The peers with which a delivery has stalled.
     private NodeSet _stalled;
 
-    // The heartbeats since the period began, and those since the set of losing peers last changed (up to a token).
+    // The heartbeats since the period began, and those since the set of losing peers last changed. The second count
+    // stops at one token timeout.
     private int _beats;
     private int _steadyBeats;
 
@@ -89,8 +93,29 @@ internal sealed class SizeProbes(NodeId self)
     /// <summary>
     /// Sends the probes and probe requests that are due at a heartbeat. A narrow link is tested until it has healed.
     /// </summary>
-    /// <param name="heard">By node index: the last heartbeat of each peer.</param>
+    /// <remarks><paramref name="heard"/> has the last heartbeat of each node, by node index.</remarks>
     public void Beat(NodeSet peers, Heartbeat[] heard, RoundTrips trips, TimeSpan heartbeat, Effects effects)
+    {
+        AdvanceCounters();
+
+        // A routine pair that arrived without its large probe starts a test of that link.
+        foreach (var peer in _routine.TakeIncomplete())
+        {
+            MissedOf(peer) = Math.Max(1, MissedOf(peer));
+            _tested += peer;
+            _proven -= peer;
+        }
+
+        _tested = AbleToAnswer((_tested | _losing) & peers, heard);
+        foreach (var peer in _tested - _awaited)
+            effects.Send(peer, new ProbesAsked(IsForAll: false, _stalled.Contains(peer)));
+        _awaited |= _tested;
+        Invariant.That(Narrow.Contains(_losing));
+        SendRoutineProbes(peers, heard, trips, heartbeat, effects);
+    }
+
+    /// <summary>Counts one heartbeat, and expires whatever is valid only for a token timeout or a period.</summary>
+    private void AdvanceCounters()
     {
         _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
         Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
@@ -101,23 +126,20 @@ internal sealed class SizeProbes(NodeId self)
             _stalled &= _tested | Narrow;
         }
         if (_beats % BeatsInToken == 0) _awaited = NodeSet.Empty; // The request or reply may have been lost.
-        foreach (var peer in _routine.TakeIncomplete())
-        {
-            MissedOf(peer) = Math.Max(1, MissedOf(peer));
-            _tested += peer;
-            _proven -= peer;
-        }
-        _tested = AbleToAnswer((_tested | _losing) & peers, heard);
-        foreach (var peer in _tested - _awaited)
-            effects.Send(peer, new ProbesAsked(IsForAll: false, _stalled.Contains(peer)));
-        _awaited |= _tested;
-        Invariant.That(Narrow.Contains(_losing));
-        // A large probe would hold up the heartbeats of a slow link (a-slow-link-gets-no-routine-probes).
+    }
+
+    private void SendRoutineProbes(
+        NodeSet peers, Heartbeat[] heard, RoundTrips trips, TimeSpan heartbeat, Effects effects)
+    {
         peers &= heard[self.Index].Hears;
         var routine = _routine.BesideNewBreaks(peers, heard);
         if (routine.IsEmpty && _beats > 0) return;
-        var quick = AbleToAnswer(trips.Within(new TimeSpan(heartbeat.Ticks / 4), peers), heard);
-        routine = (routine & quick) | (_beats == 0 ? _routine.BeginPeriod(quick) : NodeSet.Empty);
+
+        // A large probe would hold up the heartbeats of a slow link (scenario a-slow-link-gets-no-routine-probes).
+        var maxRoundTrip = new TimeSpan(heartbeat.Ticks / 4);
+        var quick = AbleToAnswer(trips.Within(maxRoundTrip, peers), heard);
+        routine &= quick;
+        if (_beats == 0) routine |= _routine.BeginPeriod(quick);
         effects.Send(routine, RoutineLarge);
         effects.Send(routine, RoutineSmall);
     }
@@ -141,6 +163,10 @@ internal sealed class SizeProbes(NodeId self)
         return ref _missed[peer.Index];
     }
 
+    /// <summary>
+    /// Returns the peers that can take part in a test: their processor is not slow, and both ends use a protocol level
+    /// that has size probes.
+    /// </summary>
     private NodeSet AbleToAnswer(NodeSet peers, Heartbeat[] heard)
     {
         Invariant.That(!peers.Contains(self));

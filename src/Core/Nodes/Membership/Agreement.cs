@@ -15,11 +15,13 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     private NodeSet _named;
     private Instant _promisedAt;
 
-    // The last moment at which no peer was known to have installed the promised view.
+    // The last moment at which no peer was known to have installed the promised view. It counts as late from then on.
     private Instant _viewDueFrom;
 
     // How long after its promise this node waits for the founder's Install.
     private TimeSpan _timeout;
+
+    // The earliest time at which this node may propose again after a failed proposal.
     private Instant _proposeFrom;
 
     // How many of this node's proposals were rejected since it last installed a view.
@@ -54,6 +56,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Proposal = null;
     }
 
+    /// <summary>Proposes a view of these members in a new epoch, and accepts that proposal on this node.</summary>
     public void Begin(NodeSet members, Effects effects)
     {
         Invariant.That(members.Contains(state.Self), members, state.Self);
@@ -79,12 +82,21 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (due.Epoch != promise.Epoch || state.View?.Id == promise.View || state.IsListeningOrDeparted) return;
         Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
         var awaited = Proposal is null ? state.PeersIn(promise.View) : Proposal.Missing - state.Self;
-        if (Proposal is not null) effects.Send(awaited, Proposal.Propose);
-        else SendAccept(state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited, effects);
+        if (Proposal is not null)
+        {
+            effects.Send(awaited, Proposal.Propose);
+        }
+        else
+        {
+            var recipients = state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited;
+            SendAccept(recipients, effects);
+        }
 
-        // The view is not late until some peer has it. A reported stall gets a member with narrow links fenced.
+        // The view is not late until some peer has it. Reporting a stall too early would be harmful, because it can get
+        // a member fenced whose links lose large packets.
         if (awaited.IsEmpty) _viewDueFrom = now;
         else if (now - (Proposal?.AskedAt ?? _viewDueFrom) >= state.Timing.Heartbeat)
+            effects.Raise(new DeliveryStalled(awaited));
             effects.Raise(new DeliveryStalled(awaited));
         effects.After(state.Timing.Repetition, due);
     }
@@ -92,7 +104,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>
     /// Returns whether an overdue proposal must be repeated without dropping anyone. That is so if only members with
     /// stalled disks have not answered, and the proposal only adds nodes that cannot replace their votes. Continuing
-    /// without them would trade a view with quorum for one without (a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// without them would trade a view with quorum for one without
+    /// (scenario a-first-start-beside-a-stalled-disk-keeps-quorum).
     /// </summary>
     public bool MustProposeAgain(Instant now)
     {
@@ -103,7 +116,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         var onlySlowDisksAreMissing = (present & state.Contacts.SlowDisks).Contains(proposal.Missing);
         if (!onlySlowDisksAreMissing || !state.Contacts.WinsOutright(present)) return false;
         var voters = proposal.FindVoters();
-        return state.Electorates.Quorum?.Decide(voters).IsLost ?? !state.Contacts.WinsOutright(voters);
+        if (state.Electorates.Quorum is { } quorum) return quorum.Decide(voters).IsLost;
+        return !state.Contacts.WinsOutright(voters);
     }
 
     /// <summary>
@@ -120,7 +134,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             var members = state.View?.Nodes ?? NodeSet.Empty;
             var newcomers = proposal.Missing - members - state.Self;
             // A newcomer with a slow disk gets more time, unless another newcomer has accepted or appeared since, and
-            // would be fenced while it waits (a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
+            // would be fenced while it waits (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
             if (newcomers.Overlaps(state.Contacts.SlowDisks)
                 && members.Contains((proposal.Propose.Members | state.Contacts.OwnGroup(out _)) - proposal.Missing))
                 newcomers -= state.Contacts.SlowDisks;
@@ -129,12 +143,13 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
         if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
         // Wait longer than the founder, which gives up first and proposes again. Its deadline grows when a lost member
-        // is back (a-proposer-that-waits-longer-is-not-refused).
+        // is back (scenario a-proposer-that-waits-longer-is-not-refused).
         var timeout = state.Deadline(_promised) + state.Timing.Heartbeat;
         if (timeout > _timeout) _timeout = timeout;
         return now - _promisedAt >= _timeout ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
     }
 
+    /// <summary>Ignores or rejects another node's proposal, or persists a promise and accepts it.</summary>
     public void OnPropose(Instant now, NodeId from, Propose propose, Effects effects)
     {
         if (state.IsListeningOrDeparted) return;
@@ -183,6 +198,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         effects.After(_timeout, LookDue.Instance);
     }
 
+    /// <summary>
+    /// Records a member's acceptance of this node's proposal, and completes the agreement once all have accepted.
+    /// Returns true if the proposal had to be abandoned.
+    /// </summary>
     public bool OnAccept(Instant now, NodeId from, Accept accept, Effects effects)
     {
         if (state.View is { } installed && installed.Id.Epoch == accept.Epoch
@@ -238,10 +257,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     }
 
     /// <summary>
-    /// Resends an acceptance that this node's disk delayed, and with it the view that all others wait for. Also
-    /// notifies the layers above, because what they hold against a node outside the view may be this disk's fault.
+    /// Resends an acceptance that this node's slow disk has delayed, which also delayed the view for all others.
+    /// <paramref name="to"/> has the founder and each other node that has installed the promised view. The layers above
+    /// are notified, because a delay for which they blame a node outside the view may be this disk's fault.
     /// </summary>
-    /// <param name="to">The founder, and each other node that has installed the promised view.</param>
     public void OnAcceptHeld(Accept accept, NodeSet to, Effects effects)
     {
         Invariant.That(accept.Epoch <= promise.Epoch, accept.Epoch, promise.Epoch);
@@ -319,7 +338,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>
     /// Sends <c>Install</c> once all have accepted. Returns false if the view must be proposed again. Only the answers
     /// show which nodes were never part of the cluster, so a view that could use a newer protocol level is proposed
-    /// again (a-new-cluster-that-lacks-a-node-gets-a-primary).
+    /// again (scenario a-new-cluster-that-lacks-a-node-gets-a-primary).
     /// </summary>
     private bool TryComplete(Instant now, Proposal proposal, Effects effects)
     {
@@ -327,10 +346,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             proposal.Epoch == promise.Epoch && promise.Founder == state.Self,
             proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
+
+        // These members would be poor coordinators, so the view lists them as its youngest.
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
         yielding |= state.Complaints.Yielding;
-        var view = proposal.ToView(
-            state.Self, yielding, state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
+        var quorateView = state.Electorates.HasWon ? state.View : null;
+        var view = proposal.ToView(state.Self, yielding, state.Electorates.Votes, quorateView);
 
         // Liveness rejects an incarnation below a remembered one, but we may only now have learned of the higher one.
         if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
@@ -345,8 +366,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
         var speaksNewerLevel = view.Level < state.Speaks.Newest;
         var level = speaksNewerLevel ? state.CommonLevel(view.Nodes, StrangersTo(view)) : view.Level;
-        if (speaksNewerLevel
-            && level > view.Level)
+        if (speaksNewerLevel && level > view.Level)
         {
             promise.NoteLevel(level);
             GiveUp(effects);
@@ -365,8 +385,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
     private void ReportIncarnations(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
-        if (lastSeen.Index().Any(each => each.Item > state.IncarnationOf(new NodeId((byte)each.Index))))
-            effects.Raise(new IncarnationsKnown(lastSeen));
+        var hasNewerIncarnation = lastSeen.Index()
+            .Any(each => each.Item > state.IncarnationOf(new NodeId((byte)each.Index)));
+        if (hasNewerIncarnation) effects.Raise(new IncarnationsKnown(lastSeen));
     }
 
     /// <summary>
@@ -376,9 +397,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     private NodeSet StrangersTo(View view)
     {
         var remembering = view.Nodes - view.Newcomers;
-        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return NodeSet.Empty;
-        return (state.AllNodes - view.Nodes - view.Remotes).Where(node =>
-            remembering.IsEmpty || view.LastLifeOf(node) == 0);
+        var voters = remembering.IsEmpty ? view.Nodes : remembering;
+        if (!state.Contacts.CanFound(voters)) return NodeSet.Empty;
+        var absent = state.AllNodes - view.Nodes - view.Remotes;
+        return absent.Where(node => remembering.IsEmpty || view.LastLifeOf(node) == 0);
     }
 
     private void GivePromise(Propose propose, NodeId founder, Effects effects)

@@ -2,8 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>Decides which end of a bad link, one that loses many heartbeats, is at fault (paper 4.2.3).</summary>
-/// <param name="heard">The owner of the connectivity snapshot, and the nodes that it or its contacts hear.</param>
+/// <summary>
+/// Decides, for <see cref="Contacts"/>, which end of a bad link is at fault (paper 4.2.3). A bad link is one that loses
+/// many heartbeats, unlike a broken link, which carries none.
+/// </summary>
+/// <param name="heard">This node, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majorities votes)
 {
     /// <summary>The ends of all bad links. Usually empty, in which case no pair of nodes needs to be checked.</summary>
@@ -11,7 +14,7 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
 
     /// <summary>
     /// Returns the nodes that have bad links to more than one peer, if the remaining nodes have a majority. This also
-    /// applies in a view without quorum (a-lossy-node-with-many-votes-displaces-no-well-node).
+    /// applies in a view without quorum (scenario a-lossy-node-with-many-votes-displaces-no-well-node).
     /// </summary>
     /// <param name="members">The peers to consider. If empty, all heard nodes are considered.</param>
     public NodeSet Lossy(NodeSet members)
@@ -25,6 +28,7 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
 
+    /// <summary>Whether the heard nodes still have quorum without the given ones.</summary>
     public bool MayLeaveOut(NodeSet nodes) => votes.WinsOutright(heard - nodes);
 
     /// <summary>Whether these are two nodes with the same votes.</summary>
@@ -34,15 +38,17 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
     /// <summary>
     /// Returns the nodes to exclude because their links to most members lose many heartbeats, in either direction. Such
     /// nodes would leave and rejoin with every burst of losses, and delay each agreement. A member stays as long as no
-    /// contact is lost and no delivery stalls. If the others are not a majority, these nodes are as good as any.
+    /// contact is lost and no delivery stalls. If the other members lack a majority, only
+    /// <see cref="BlamedByNewcomers"/> can exclude a node.
     /// </summary>
-    /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
+    /// <param name="isSpent">True if contact with a member was lost since the view was installed.</param>
     public NodeSet ExcludedFrom(View view, bool isSpent)
     {
         Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
         var members = view.Nodes;
         if (Ends.IsEmpty || !votes.WinsOutright(members)) return NodeSet.Empty;
-        // A new incarnation does not hear the others yet (a-restarted-member-is-no-witness-against-a-well-node).
+        // Disregard restarted members, because a new incarnation does not hear the others yet
+        // (scenario a-restarted-member-is-no-witness-against-a-well-node).
         var staying = view.InSameLifeAs(connectivity);
         var bad = NodeSet.Empty;
         foreach (var node in connectivity.Reachable | members)
@@ -60,13 +66,14 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
 
     /// <summary>
     /// Returns the end of a broken link that hears fewer nodes outside the view than the other end, or none. Only a
-    /// node that hears both ends can compare them (a-node-outside-the-view-tells-which-end-of-a-cut-is-at-fault).
+    /// node that hears both ends can compare them
+    /// (scenario a-node-outside-the-view-tells-which-end-of-a-cut-is-at-fault).
     /// </summary>
     public NodeSet WorseOf(NodeSet ends, NodeSet members)
     {
         Invariant.That(heard.Contains(ends), heard, ends);
-        if (ends.Count != 2 || !(members & (connectivity.Hears + connectivity.Self)).Contains(ends))
-            return NodeSet.Empty;
+        var audibleMembers = members & (connectivity.Hears + connectivity.Self);
+        if (ends.Count != 2 || !audibleMembers.Contains(ends)) return NodeSet.Empty;
         var one = ends.Lowest;
         var other = (ends - ends.Lowest).Lowest;
         var outsidersOfOne = (connectivity.Said[one.Index].Hears - members).Count;
@@ -77,7 +84,8 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
 
     /// <summary>
     /// Returns the members to exclude when the members alone cannot tell which end of their bad links is at fault,
-    /// using the links to nodes that want to join (a-degraded-coordinator-spares-a-node-that-has-just-booted). A member
+    /// using the links to nodes that want to join
+    /// (scenario a-degraded-coordinator-spares-a-node-that-has-just-booted). A member
     /// is excluded if it has bad links to several nodes, and the rest have a majority and no bad link.
     /// </summary>
     private NodeSet BlamedByNewcomers(NodeSet suspects, NodeSet members)
@@ -101,23 +109,29 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
         return ends;
     }
 
+    /// <summary>Whether a node has bad links to at least half of the members, and is the end at fault.</summary>
     private bool IsBad(NodeId node, NodeSet members, NodeSet staying)
     {
         Invariant.That(members.Contains(staying), members, staying);
         var ends = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
         if (ends.IsEmpty) return false;
         // Silence alone may be brief, but once a member reports losses, count those that hear nothing too.
-        ends |= connectivity.DeafTo(NodeSet.Of(node), staying & connectivity.Reachable - node);
+        ends |= connectivity.DeafTo(NodeSet.Of(node), staying & (connectivity.Reachable - node));
         if (2 * ends.Count < members.Count) return false;
+
         // If the node has good links to a majority, the other ends are at fault
-        // (good-links-to-most-votes-keep-a-member). A newcomer is held to a stricter rule, because it delays agreement
-        // (one-bad-link-keeps-no-node-out).
-        return !votes.WinsOutright((members & heard) - ends + node) || (!members.Contains(node) && ends.Count > 1);
+        // (scenario good-links-to-most-votes-keep-a-member).
+        var withGoodLinks = (members & heard) - ends + node;
+        if (!votes.WinsOutright(withGoodLinks)) return true;
+
+        // A node that wants to join delays the agreement, so two bad links are enough to keep it out. One is not
+        // (scenario one-bad-link-keeps-no-node-out).
+        return !members.Contains(node) && ends.Count > 1;
     }
 
     /// <summary>
     /// Whether a node's bad links lose only large packets. All messages may still fit through such links
-    /// (a-narrow-tunnel-costs-no-member-in-a-restart).
+    /// (scenario a-narrow-tunnel-costs-no-member-in-a-restart).
     /// </summary>
     private bool IsOnlyNarrow(NodeId node, NodeSet peers) =>
         connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow

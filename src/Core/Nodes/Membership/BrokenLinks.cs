@@ -10,26 +10,29 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class BrokenLinks
 {
+    // The broken links of this update and of the previous one. The two lists are swapped to avoid allocations.
     private List<Break> _breaks = [];
     private List<Break> _earlier = [];
 
     // By node index: the other ends of that node's links that have been bad or broken.
     private NodeSet[] _troubled = [];
+
+    // Two heartbeats after the first link was given up; null while none is.
     private Instant? _overdueAt;
 
-    /// <summary>The ends of the links that have been broken for too long.</summary>
+    /// <summary>The ends of the links that are given up, because their grace period has expired.</summary>
     public NodeSet GivenUp { get; private set; }
 
     /// <summary>Whether a link was given up at least two heartbeats ago, and both its ends are still members.</summary>
     public bool IsOverdue { get; private set; }
 
-    /// <summary>The ends of the links that may yet heal.</summary>
+    /// <summary>The ends of the links that are still in their grace period, and may yet heal.</summary>
     public NodeSet Open { get; private set; }
 
     /// <summary>
     /// The one member that is an end of every broken link, and has had several bad or broken links since the first one
     /// broke (a-lossy-coordinator-displaces-no-well-member). Empty if there is none. Evidence is accumulated because a
-    /// lossy link looks good now and then (a-link-that-heals-still-tells-which-node-is-lossy).
+    /// lossy link looks good now and then (scenario a-link-that-heals-still-tells-which-node-is-lossy).
     /// </summary>
     public NodeSet AtFault { get; private set; }
 
@@ -45,26 +48,21 @@ internal sealed class BrokenLinks
         TimingOptions timing,
         Effects effects)
     {
-        (_breaks, _earlier) = (_earlier, _breaks);
-        _breaks.Clear();
-        foreach (var one in members)
-        {
-            foreach (var other in members - contacts[one.Index] - one)
-            {
-                if (other.Index < one.Index) continue;
-                var since = SinceOf(one, other) ?? now;
-                // The timing's Patience is the length of the grace period.
-                if (since == now) effects.After(timing.Patience, LookDue.Instance);
-                _breaks.Add(new Break(one, other, since));
-            }
-        }
-
+        RecordBreaks(now, members, contacts, timing, effects);
         if (_breaks.Count == 0) Array.Clear(_troubled);
         AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(connectivity, members, contacts);
         GivenUp = FindGivenUp(now, timing);
         var twoBeats = timing.Heartbeat + timing.Heartbeat;
-        if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(twoBeats, LookDue.Instance);
-        _overdueAt = GivenUp.IsEmpty ? null : _overdueAt ?? now + twoBeats;
+        if (GivenUp.IsEmpty)
+        {
+            _overdueAt = null;
+        }
+        else if (_overdueAt is null)
+        {
+            effects.After(twoBeats, LookDue.Instance);
+            _overdueAt = now + twoBeats;
+        }
+
         IsOverdue = _overdueAt <= now;
         Open = NodeSet.Empty;
         foreach (var (one, other, _) in _breaks)
@@ -79,6 +77,24 @@ internal sealed class BrokenLinks
         Invariant.That(members.Contains(Open | GivenUp) && !Open.Overlaps(GivenUp), members, Open, GivenUp);
     }
 
+    /// <summary>Rebuilds the list of broken links, and starts the grace period of each new one.</summary>
+    private void RecordBreaks(Instant now, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
+    {
+        (_breaks, _earlier) = (_earlier, _breaks);
+        _breaks.Clear();
+        foreach (var one in members)
+        {
+            foreach (var other in members - contacts[one.Index] - one)
+            {
+                if (other.Index < one.Index) continue;
+                var since = SinceOf(one, other) ?? now;
+                // The timing's Patience is the length of the grace period.
+                if (since == now) effects.After(timing.Patience, LookDue.Instance);
+                _breaks.Add(new Break(one, other, since));
+            }
+        }
+    }
+
     private NodeSet FindAtFault(Connectivity connectivity, NodeSet members, NodeSet[] contacts)
     {
         Invariant.That(members.Count > 1, members);
@@ -86,13 +102,14 @@ internal sealed class BrokenLinks
         var suspects = NodeSet.Empty;
         foreach (var node in members)
         {
-            _troubled[node.Index] |= (members - contacts[node.Index] - node)
-                | connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
+            var brokenPeers = members - contacts[node.Index] - node;
+            var lossyPeers = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
+            _troubled[node.Index] |= brokenPeers | lossyPeers;
             if ((_troubled[node.Index] & members).Count > 1) suspects += node;
         }
 
         // Suspect only a node on every broken link, because otherwise the others would still have broken links
-        // (several-cuts-leave-the-group-with-most-votes).
+        // (scenario several-cuts-leave-the-group-with-most-votes).
         foreach (var broken in _breaks) suspects &= NodeSet.Of(broken.One) + broken.Other;
         return suspects.Count == 1 ? suspects : NodeSet.Empty;
     }

@@ -29,7 +29,8 @@ internal sealed class Complaints(MembershipState state)
 
     private readonly List<Complaint> _open = [];
 
-    // A renewal is the request for a new view. These fields hold its back-off, and whether one is pending.
+    // A renewal is a request for a new view. These fields hold the earliest time of the next one, the number so far,
+    // and whether one is pending.
     private Instant _renewFrom;
     private int _renewals;
     private bool _isRenewalWanted;
@@ -39,12 +40,18 @@ internal sealed class Complaints(MembershipState state)
 
     /// <summary>
     /// This node, if it should hand over coordination; otherwise empty. Some messages go only to the coordinator, so if
-    /// a new view has not helped, the next member takes over and can become the second witness.
+    /// a new view has not helped, the next member takes over and can become the second accuser.
     /// </summary>
-    public NodeSet Yielding => _renewals > 1 && state.View is { Level: >= FeatureLevel.Complaints, Members.Count: > 2 }
-        && _open.Exists(each => each.Witnesses == NodeSet.Of(state.Self))
-            ? NodeSet.Of(state.Self)
-            : NodeSet.Empty;
+    public NodeSet Yielding
+    {
+        get
+        {
+            var canHandOver = state.View is { Level: >= FeatureLevel.Complaints, Members.Count: > 2 };
+            if (_renewals <= 1 || !canHandOver) return NodeSet.Empty;
+            var isOnlyAccuser = _open.Exists(each => each.Witnesses == NodeSet.Of(state.Self));
+            return isOnlyAccuser ? NodeSet.Of(state.Self) : NodeSet.Empty;
+        }
+    }
 
     /// <summary>
     /// The nodes excluded for invalid messages. Empty while the others need their votes, because a faulty member does
@@ -70,6 +77,10 @@ internal sealed class Complaints(MembershipState state)
         return InvalidMessage.Of(wrong.Message.GetType().Name, peer) with { Subject = peer };
     }
 
+    /// <summary>
+    /// Records an invalid message that this node has dropped. If its sender is provably at fault, accuses the sender
+    /// before the other members, at most once per heartbeat.
+    /// </summary>
     public void Handle(Instant now, PeerMisbehaved wrong, Effects effects)
     {
         var complaint = Open(now, wrong.Node, effects);
@@ -82,6 +93,7 @@ internal sealed class Complaints(MembershipState state)
         AddWitness(now, complaint, state.Self, effects);
     }
 
+    /// <summary>Counts another member's accusation, if it concerns the current incarnation of a third node.</summary>
     public void Handle(Instant now, NodeId from, PeerAccused accused, Effects effects)
     {
         if (state.View?.Contains(from) != true || accused.Node == from || accused.Node == state.Self) return;
@@ -118,6 +130,7 @@ internal sealed class Complaints(MembershipState state)
         if (_open.Count == 0) _renewals = 0;
     }
 
+    /// <summary>Finds or creates the complaint about a node's current incarnation, and postpones its expiry.</summary>
     private Complaint Open(Instant now, NodeId node, Effects effects)
     {
         _open.RemoveAll(each => each.Node == node && each.Incarnation != state.IncarnationOf(node));
@@ -160,6 +173,7 @@ internal sealed class Complaints(MembershipState state)
         /// <summary>The nodes that have found the accused node at fault.</summary>
         public NodeSet Witnesses { get; set; }
 
+        /// <summary>Null while the node is not excluded.</summary>
         public Instant? ExcludedUntil { get; set; }
 
         public Instant AccuseFrom { get; set; }

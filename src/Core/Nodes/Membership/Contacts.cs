@@ -7,7 +7,7 @@ namespace Ocf.Nodes;
 /// Decides which nodes can form a view together, and which of them proposes it (paper 4.2.3). Two nodes are in contact
 /// when each hears the other and neither refuses the other. Nodes are split greedily into groups that are all in
 /// contact, after excluding those with bad links or that others refuse. Nodes with the same connectivity snapshot
-/// compute the same groups. "The owner" is the node that runs this instance.
+/// compute the same groups. <see cref="MembershipState"/> calls <see cref="Update"/> and then reads the results.
 /// </summary>
 internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 {
@@ -18,7 +18,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private readonly BrokenLinks _broken = new();
     private NodeSet _nodes = NodeSet.Of(self);
 
-    // The owner, and every node that it or one of its contacts hears.
+    // This node, and every node that it or one of its contacts hears.
     private NodeSet _heard;
 
     // The nodes with slow disks that are left out, so that recovery from a lost member need not wait for them.
@@ -33,11 +33,14 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     // The nodes that only others hear, and the ends of bad links. Both are empty if there may be a quorum.
     private NodeSet _hearsay;
     private NodeSet _withBadLinks;
+
+    // The installed view and when it was first seen, whether some node runs a release that predates the handling of
+    // bad links, and whether this node is excluded from the groups.
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
 
-    // Since when a majority has been in a newer view without the owner.
+    // Since when a majority has been in a newer view without this node.
     private Instant? _replacedAt;
 
     // The nodes that are left out first if one of their links is broken.
@@ -52,10 +55,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>Members that have lost contact with another one, and may find it again.</summary>
     public NodeSet WithOpenBreaks => _broken.Open;
 
-    /// <summary>A member of the view is gone, or has been out of contact with another one for too long.</summary>
+    /// <summary>Whether a member of the view is gone, or has been out of contact with another for too long.</summary>
     public bool HasLostMember { get; private set; }
 
-    /// <summary>A member of the view is heard by no other.</summary>
+    /// <summary>Whether a member of the view is heard by no other, which implies <see cref="HasLostMember"/>.</summary>
     public bool HasGoneMember { get; private set; }
 
     /// <summary>Nodes that say that their own disk is slow.</summary>
@@ -84,8 +87,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>
     /// Recomputes the contacts from a connectivity snapshot. Also called with the same snapshot as time passes.
     /// </summary>
-    /// <param name="refused">The nodes that the owner refuses.</param>
-    /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
+    /// <param name="refused">The nodes that this node refuses.</param>
+    /// <param name="isSpent">True if contact with a member was lost since the view was installed.</param>
     public void Update(
         Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
@@ -104,15 +107,20 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             _hasEarlierRelease |= connectivity.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
         var links = new BadLinks(connectivity, _heard, _votes);
         _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.Ends;
+
         // If a majority is in a view without this node, our view is obsolete and the members of that view decide.
-        var excluded = view?.Level >= FeatureLevel.BadLinks && (Members.IsEmpty || Members.Contains(self))
-            ? links.ExcludedFrom(view, isSpent)
-            : NodeSet.Empty;
-        // A node with a stalled disk cannot withdraw its refusals (a-deposed-coordinator-keeps-no-node-out).
-        excluded |= Refused(connectivity, refused, connectivity.Reachable - excluded - (SlowDisks - Members - self));
+        var excluded = NodeSet.Empty;
+        if (view is { Level: >= FeatureLevel.BadLinks } && (Members.IsEmpty || Members.Contains(self)))
+            excluded = links.ExcludedFrom(view, isSpent);
+
+        // Ignore the refusals of a non-member with a stalled disk, because it cannot withdraw them
+        // (scenario a-deposed-coordinator-keeps-no-node-out).
+        var slowOutsiders = SlowDisks - Members - self;
+        excluded |= Refused(connectivity, refused, connectivity.Reachable - excluded - slowOutsiders);
         if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
-        // An excluded node's report of whom it hears may be long out of date.
+
+        // Ignore what excluded nodes report to hear, because that may be long out of date.
         var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
         _nodes = (_isExcluded ? NodeSet.Empty : others) + self;
         FindMutualContacts(connectivity);
@@ -129,10 +137,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
     private void FindMutualContacts(Connectivity connectivity)
     {
-        // For a node that only others hear, derive its contacts from the reports of those others.
+        // A node that only others hear is first assumed to hear everyone. The last loop removes the one-way contacts.
         foreach (var node in _nodes)
-            _of[node.Index] =
-                _nodes & (connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _nodes - node);
+        {
+            var heardByNode = connectivity.Hears.Contains(node) ? connectivity.Said[node.Index].Hears : _nodes - node;
+            _of[node.Index] = _nodes & heardByNode;
+        }
+
         _of[self.Index] = connectivity.Hears & _nodes;
         foreach (var node in _nodes)
             foreach (var other in _of[node.Index])
@@ -150,7 +161,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (_spared.IsEmpty) return;
 
         // Take them back if the rest lack a majority, because a node that is heard may not be ready to join
-        // (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        // (scenario a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         var group = OwnGroup(out var isLeftOver);
         if (WinsOutright(group - _newDisks) || isLeftOver) return;
         _nodes |= _spared;
@@ -158,11 +169,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>
-    /// The group that contains the owner: the best connected member first, then each that is in contact with all those
-    /// already chosen, then newcomers in the same way. A node that sees both sides of a broken link thus stays with the
-    /// better connected side, instead of pulling two halves into views that cannot last.
+    /// Returns the group that contains this node. A group is built from the best connected member, then each member
+    /// that is in contact with all those already chosen, then non-members in the same way. A node that sees both sides
+    /// of a broken link thus stays with the better connected side, instead of pulling two halves into views that cannot
+    /// last.
     /// </summary>
-    /// <param name="isLeftOver">Better connected nodes form a group without the owner, or exclude it.</param>
+    /// <param name="isLeftOver">True if better connected nodes form a group without this node, or exclude it.</param>
     public NodeSet OwnGroup(out bool isLeftOver)
     {
         isLeftOver = _isExcluded;
@@ -186,9 +198,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         Invariant.That(_nodes.Contains(group), _nodes, group);
         if (_hasEarlierRelease) return group.Lowest;
         var oldest = First(group);
-        var connected = group & _precedence.MembersWith(oldest) - WithOpenBreaks;
-        // The end that stays may not have seen the evidence (the-end-of-a-cut-that-stays-need-not-know-why). An end
-        // that has seen it leads, because the others may wait for it (the-end-of-a-cut-that-knows-why-leads).
+        var connected = group & (_precedence.MembersWith(oldest) - WithOpenBreaks);
+
+        // If the older end of a broken link is the lossy one, the other end may not have seen the evidence, and would
+        // never propose. So pass over both ends (scenario the-end-of-a-cut-that-stays-need-not-know-why). If this node
+        // is an end itself, it has seen the evidence, and the others may be waiting for it to lead
+        // (scenario the-end-of-a-cut-that-knows-why-leads).
         if (_broken.IsOverdue && _lossy.Contains(First(_broken.GivenUp))) connected -= _broken.GivenUp - self;
         return connected.IsEmpty ? oldest : First(connected);
     }
@@ -230,13 +245,14 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     /// <summary>
     /// Returns whether a majority has been in a newer view for a token without admitting this node. This node's own
-    /// view would otherwise keep claiming quorum (a-node-that-is-kept-out-gives-up-its-quorum).
+    /// view would otherwise keep claiming quorum (scenario a-node-that-is-kept-out-gives-up-its-quorum).
     /// </summary>
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heard.Contains(Members), _heard, Members);
-        if (view is not { Level: >= FeatureLevel.BadLinks } || Members.IsEmpty || !WinsOutright(view.Nodes)
-            || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
+        var isSuperseded = view is { Level: >= FeatureLevel.BadLinks } && !Members.IsEmpty && WinsOutright(view.Nodes)
+            && _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) > 0;
+        if (!isSuperseded)
         {
             _replacedAt = null;
             return false;
@@ -250,7 +266,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>
     /// Records that a node has a new disk, so that its vote does not count yet. Returns true if this is new information
     /// and a node with a slow disk is being left out, because the view may need that node after all
-    /// (a-slow-disk-is-kept-beside-a-new-disk).
+    /// (scenario a-slow-disk-is-kept-beside-a-new-disk).
     /// </summary>
     public bool LearnOfNewDisk(NodeId node)
     {
@@ -266,9 +282,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _votes = _votes with { Zones = ZoneTree.Of(next.Nodes) };
     }
 
+    /// <summary>Weighs nodes by the votes of the given configuration from now on.</summary>
     public void CountBy(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
 
-    /// <param name="winners">See <see cref="Majorities"/>.</param>
+    /// <summary>Weighs nodes by the view's electorates from now on. Returns true if that is a change.</summary>
+    /// <param name="winners">See <see cref="Majorities.Winners"/>.</param>
     public bool CountBy(ViewQuorum? quorum, NodeSet? winners)
     {
         var before = (_votes.Quorum, _votes.Winners);
@@ -276,11 +294,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return before != (_votes.Quorum, _votes.Winners);
     }
 
+    /// <inheritdoc cref="Majorities.WinsOutright"/>
     public bool WinsOutright(NodeSet nodes) => _votes.WinsOutright(nodes);
 
     /// <summary>
     /// Whether these nodes have enough votes to found a cluster. Zones count only once they are established
-    /// (one-large-site-founds-a-cluster-that-commits).
+    /// (scenario one-large-site-founds-a-cluster-that-commits).
     /// </summary>
     public bool CanFound(NodeSet nodes) => _votes.Votes.IsMajority(nodes);
 
@@ -325,14 +344,18 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         group |= candidates;
     }
 
-    /// <summary>
-    /// Breaks a tie between two equally well connected nodes. It first prefers a node that is heard directly. For a
-    /// node that only others hear, the known view dates from before the link broke. Ranking by it, each end could wait
-    /// for the other, or for a node that has chosen the other, and no view would ever have quorum
-    /// (a-node-between-the-ends-of-a-cut-link-restores-quorum). So both ends propose, and the nodes that hear both
-    /// decide. These prefer the end without a bad link: a quorum with the other end would break at the next burst of
-    /// losses, and each change of sides gets a node fenced (a-node-without-quorum-prefers-the-peer-with-good-links).
-    /// </summary>
+    /// <summary>Breaks a tie between two equally well connected nodes. Returns true if the first one wins.</summary>
+    /// <remarks>
+    /// A node that is heard directly comes first. For a node that only others hear, the known view dates from before
+    /// the link broke. If it were ranked by that view, each end of the link could wait for the other, or for a node
+    /// that has chosen the other, and no view would ever have quorum
+    /// (scenario a-node-between-the-ends-of-a-cut-link-restores-quorum).
+    /// <para>
+    /// So both ends propose, and the nodes that hear both decide. These prefer the end without a bad link. A quorum
+    /// with the other end would break at the next burst of losses, and each change of sides gets a node fenced
+    /// (scenario a-node-without-quorum-prefers-the-peer-with-good-links).
+    /// </para>
+    /// </remarks>
     private bool IsPreferred(NodeId node, NodeId other)
     {
         if (_hearsay.Contains(node) != _hearsay.Contains(other)) return _hearsay.Contains(other);
@@ -383,6 +406,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 var refusals = peer == self ? own : connectivity.Said[peer.Index].Refuses;
                 if (!refusals.Contains(node)) continue;
                 if (peer != self && IsForgiven(connectivity, peer, node)) continue;
+
+                // The refusal of a peer with higher precedence weighs as much as that of all peers.
                 count += _precedence.IsBefore(peer, node) ? peers.Count : 1;
             }
 
@@ -395,7 +420,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>
     /// Returns whether a peer's refusal of a node is obsolete: its last heartbeat predates the view that both share,
     /// and that view ends its refusals. Otherwise a newcomer would depose the leader for which it has waited
-    /// (a-healed-node-does-not-depose-the-leader).
+    /// (scenario a-healed-node-does-not-depose-the-leader).
     /// </summary>
     private bool IsForgiven(Connectivity connectivity, NodeId peer, NodeId node) =>
         _precedence.MembersWith(peer).Contains(node)

@@ -4,14 +4,17 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Holds a member's persisted electorates, and plays its part in the two-phase protocol that replaces them (paper
-/// 4.2.4). Once all members have caught up with the log, the coordinator proposes an electorate, called an attempt, and
-/// each member stores it. Once all have stored it, it is established.
+/// Holds a member's persisted electorates (the voters and quorum rules), and plays its part in the two-phase protocol
+/// that replaces them (paper 4.2.4). Once all members have caught up with the log, the coordinator's
+/// <see cref="ElectorateProposer"/> proposes an electorate, called an attempt, and each member stores it. Once all have
+/// stored it, it is established.
 /// </summary>
 internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configuration)
 {
     private ElectorateRecord? _stored;
     private ulong _generation;
+
+    // The view that this node promised last, with its members and protocol level.
     private ViewId _promised;
     private NodeSet _promisedMembers;
     private int _level;
@@ -22,16 +25,24 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private VoterReady? _ready;
     private WitnessSeen _witness = new(0);
 
-    /// <summary>The report that is sent with the acceptance of the promised proposal.</summary>
-    public ElectorateReport? Report => _level >= FeatureLevel.Electorates
-        && (_stored is not null || Electorate.IsUsedBy(Votes))
-        ? new ElectorateReport(History, Known.Packed, Electorate.Of(Votes, _promisedMembers))
-        : null;
+    /// <summary>
+    /// The report that is sent with the acceptance of the promised proposal. Null if the protocol level has no
+    /// electorates, or if this node has neither stored nor configured any.
+    /// </summary>
+    public ElectorateReport? Report
+    {
+        get
+        {
+            if (_level < FeatureLevel.Electorates) return null;
+            if (_stored is null && !Electorate.IsUsedBy(Votes)) return null;
+            return new ElectorateReport(History, Known.Packed, Electorate.Of(Votes, _promisedMembers));
+        }
+    }
 
-    /// <summary>The electorates of the installed view as they are now.</summary>
+    /// <summary>The current electorates of the installed view; null if it has none.</summary>
     public ViewQuorum? Quorum { get; private set; }
 
-    /// <summary>The installed view has electorates, and is known to have won them.</summary>
+    /// <summary>Whether the installed view has electorates, and is known to have quorum under them.</summary>
     public bool HasWon { get; private set; }
 
     /// <summary>Whether the change in progress can continue only in a new view.</summary>
@@ -62,10 +73,12 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     /// Whether the given configuration has the promised votes but different quorum rules. Different votes cause a new
     /// view anyway.
     /// </summary>
-    public bool IsOutdatedBy(ClusterConfiguration latest) =>
-        !ReferenceEquals(latest, configuration) && !VoteChange.IsBetween(latest, configuration)
-        && (Electorate.IsUsedBy(latest) || Electorate.IsUsedBy(configuration))
-        && Electorate.Of(latest, _promisedMembers) != Electorate.Of(configuration, _promisedMembers);
+    public bool IsOutdatedBy(ClusterConfiguration latest)
+    {
+        if (ReferenceEquals(latest, configuration) || VoteChange.IsBetween(latest, configuration)) return false;
+        if (!Electorate.IsUsedBy(latest) && !Electorate.IsUsedBy(configuration)) return false;
+        return Electorate.Of(latest, _promisedMembers) != Electorate.Of(configuration, _promisedMembers);
+    }
 
     public void OnInstalled(View view)
     {
@@ -129,6 +142,10 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         if (_view?.Electorates is { } given && _ready is null) Store(given.History, Known, effects);
     }
 
+    /// <summary>
+    /// Called when this node's log has caught up in the view, which proves that the view has quorum. Stores the view's
+    /// electorates, and tells the coordinator that this node is ready for an attempt.
+    /// </summary>
     public void OnCaughtUp(Effects effects)
     {
         Invariant.That(_view?.Electorates is not null && _ready is null, _view, _ready is null);
@@ -140,6 +157,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
             effects.After(options.Window, new ShrinkDue(_view.Id));
     }
 
+    /// <summary>Whether a message of this view comes from a node that may not send it, such as a non-member.</summary>
     private bool IsOutOfRole(NodeId from, ElectorateMessage message) => _view is { } view && message switch
     {
         VoterReady ready => ready.View == view.Id && !view.Contains(from),
@@ -160,8 +178,10 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
 
     private void OnProposed(ElectorateProposed proposed, Effects effects)
     {
-        // A later view built on our earlier report would not know this attempt. A gap means that messages were lost.
-        NeedsNewView |= _promised != proposed.View || (proposed.Attempt > 1 && History.Attempts.Count > 1);
+        // If this node has promised a later view, that view is built on its earlier report and would not know this
+        // attempt. If an earlier attempt is still not established here, messages were lost.
+        var hasPromisedLaterView = _promised != proposed.View;
+        NeedsNewView |= hasPromisedLaterView || (proposed.Attempt > 1 && History.Attempts.Count > 1);
         if (NeedsNewView) return;
         Store(History.With(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), Known, effects);
         SendReady(proposed.Attempt, effects);

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>A message of the change of electorates within one view.</summary>
+/// <summary>
+/// The base of the messages by which the members of one view replace their electorate (the voters and quorum rules).
+/// <see cref="ElectorateChange"/> describes the protocol. An attempt is one proposed electorate.
+/// </summary>
 internal abstract record ElectorateMessage : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -24,7 +27,7 @@ internal sealed partial record VoterReady(
 [Wire(3, 7), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateProposed(ViewId View, uint Attempt, Electorate Electorate) : ElectorateMessage;
 
-/// <summary>All members have stored that attempt.</summary>
+/// <summary>The coordinator announces that all members have stored the attempt, so that it is established.</summary>
 [Wire(3, 8), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : ElectorateMessage;
 
@@ -32,10 +35,17 @@ internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : 
 [Wire(3, 9), Since(FeatureLevel.Handovers)]
 internal sealed partial record HandoverStored(ViewId View, uint Attempt) : ElectorateMessage;
 
-/// <summary>Sent by the layer above on the coordinator: only these members stay, and need the deciding vote.</summary>
+/// <summary>
+/// Requests a handover: the members that are about to leave give the deciding vote to those that stay, so that these
+/// keep quorum. Raised on the coordinator by the layer above.
+/// </summary>
+/// <param name="Heirs">The members that stay.</param>
 internal sealed record HandoverWanted(ViewId View, NodeSet Heirs) : Event;
 
-/// <summary>Raised on the coordinator: the heirs have persisted what they need to win the next view.</summary>
+/// <summary>
+/// Raised on the coordinator when a handover is complete: the members that stay have persisted what they need to have
+/// quorum in the next view.
+/// </summary>
 internal sealed record HandoverDone(ViewId View) : Event;
 
 /// <summary>
@@ -47,17 +57,24 @@ internal sealed record HandoverDone(ViewId View) : Event;
 [Wire(3, 35), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateRecord(ulong Generation, ElectorateHistory History, ViewId Known) : Record;
 
-/// <summary>That electorate alone is in force from now on; see <see cref="ViewQuorum.After"/>.</summary>
+/// <summary>
+/// Raised on each member when the given electorate has become the only one in force; see
+/// <see cref="ViewQuorum.After"/>.
+/// </summary>
 internal sealed record ElectorateEstablished(ViewId View, Electorate Electorate) : Event;
 
 /// <summary>
-/// The log of this node has all that was committed before that view. Raised only for a view with electorates or
-/// required nodes, and on a newcomer.
+/// Reports that this node's log has everything that was committed before the given view. Raised only for a view with
+/// electorates or required nodes, and on a node with a new disk.
 /// </summary>
 internal sealed record LogCaughtUp(ViewId View) : Event;
 
-/// <summary>On the coordinator: these members have caught up in that view, and reach the enrolled witness.</summary>
+/// <summary>Raised on the coordinator when the members that could ask the witness for its vote change.</summary>
+/// <param name="By">The members that have caught up in the view, and reach the enrolled witness.</param>
 internal sealed record WitnessReached(ViewId View, NodeSet By) : Event;
 
-/// <summary>That view has had quorum for the <c>last-man-standing-window</c>.</summary>
+/// <summary>
+/// The timer that fires when a view has had quorum for the <c>last-man-standing-window</c>. The electorate may then
+/// shrink to the members of that view.
+/// </summary>
 internal sealed record ShrinkDue(ViewId View) : Alarm;

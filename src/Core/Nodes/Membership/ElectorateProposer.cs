@@ -3,9 +3,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>The coordinator's part of an <see cref="ElectorateChange"/>: one attempt at a time, in one view.</summary>
+/// <summary>
+/// The coordinator's part of the protocol in <see cref="ElectorateChange"/>. It proposes one electorate (an attempt) at
+/// a time, and commits it when all members have stored it. Each view has its own instance.
+/// </summary>
 internal sealed class ElectorateProposer(View view)
 {
+    // By node index: the last report of each member.
     private readonly VoterReady?[] _reports = new VoterReady?[view.Nodes.IndexLimit];
 
     // The members that have not yet reported the current attempt as stored.
@@ -14,7 +18,7 @@ internal sealed class ElectorateProposer(View view)
     // The members that reach the enrolled witness, as last reported.
     private NodeSet _reaching;
 
-    // The members that stay when others leave, and so must be handed the deciding vote.
+    // The heirs: the members that stay when others leave, and so must be handed the deciding vote.
     private NodeSet _heirs;
 
     // The heirs that may not know yet that the handover is established.
@@ -32,6 +36,8 @@ internal sealed class ElectorateProposer(View view)
         _reports[from.Index] = ready;
         if (ready.Attempt != _attempt || !_awaited.Contains(from)) return;
         _awaited -= from;
+
+        // Once all heirs have stored a handover, send it to the leaving members too.
         if (_withheld is var (attempt, leaving) && !leaving.IsEmpty && _awaited == leaving)
             effects.Send(leaving, attempt);
         if (_awaited.IsEmpty && _isUnderWay) effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attempt));
@@ -50,6 +56,10 @@ internal sealed class ElectorateProposer(View view)
 
     public void OnEstablished() => _isUnderWay = false;
 
+    /// <summary>
+    /// Raises <see cref="WitnessReached"/> if the set of members that reach the enrolled witness has changed.
+    /// <paramref name="enrolled"/> is the identity of that witness, or zero if there is none.
+    /// </summary>
     public void ReportReach(ulong enrolled, Effects effects)
     {
         var reaching =
@@ -72,8 +82,8 @@ internal sealed class ElectorateProposer(View view)
         _attempt++;
         var attempt = new ElectorateProposed(view.Id, _attempt, next);
 
-        // A node that has stored a handover can never win without its heirs, so they must first prove that they are
-        // alive (no-vote-is-handed-to-a-node-that-has-just-died).
+        // A node that has stored a handover can never have quorum without the heirs. So the heirs get it first, and
+        // their answers prove that they are alive (scenario no-vote-is-handed-to-a-node-that-has-just-died).
         _unaware = next.HandedOverIn == view.Id.Packed ? _heirs : NodeSet.Empty;
         _withheld = _unaware.IsEmpty ? null : (attempt, view.Nodes - _heirs);
         effects.Send(_unaware.IsEmpty ? view.Nodes : _heirs, attempt);

@@ -3,19 +3,20 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// How many epochs and revisions are skipped when nodes continue without part of their history. Every fencing token
-/// grows with the epoch of its view or with its revision in the replicated state. Skipping more of both than the lost
-/// part can have used keeps the tokens increasing, as etcd's revision bump does.
+/// Defines how many epochs and revisions are skipped when nodes continue without part of their history, after a
+/// takeover, a recovery or a restore. Every fencing token grows with the epoch of its view or with its revision in the
+/// replicated state. Skipping more of both than the lost part can have used keeps the tokens increasing, as etcd's
+/// revision bump does.
 /// </summary>
 internal static class EpochGaps
 {
-    /// <summary>The views that one node of a pair may have formed alone.</summary>
+    /// <summary>The epochs skipped in a takeover, for the views that one node of a pair may have formed.</summary>
     public const ulong Takeover = 1000;
 
-    /// <summary>The views that a lost majority may have formed without the survivors.</summary>
+    /// <summary>The epochs skipped in a recovery, for the views that the lost majority may have formed.</summary>
     public const ulong Recovery = 10_000;
 
-    /// <summary>The views since a backup, with several recoveries among them.</summary>
+    /// <summary>The epochs skipped in a restore, for the views and several recoveries since the backup.</summary>
     public const ulong Restore = 100_000;
 
     /// <summary>
@@ -39,28 +40,38 @@ internal static class EpochGaps
     /// Returns an upper bound on the views that a cluster forms in the given time: one per second for the first day,
     /// then one per minute.
     /// </summary>
-    public static ulong Within(long seconds) =>
-        seconds <= 0 ? 0 : (ulong)(Math.Min(seconds, Day) + Math.Max(0, seconds - Day) / 60);
+    public static ulong Within(long seconds)
+    {
+        if (seconds <= 0) return 0;
+        var secondsInFirstDay = Math.Min(seconds, Day);
+        var laterMinutes = Math.Max(0, seconds - Day) / 60;
+        return (ulong)(secondsInFirstDay + laterMinutes);
+    }
 
     /// <summary>
-    /// Returns an upper bound on the views since the founding, counted from a day earlier. The founder's clock may have
-    /// been ahead, as with a hardware clock in local time. No time would then count until that date, and two recoveries
-    /// would repeat each other's fencing tokens (two-recoveries-differ-although-the-founders-clock-was-ahead).
+    /// Returns an upper bound on the views since the cluster was founded, counting from a day before the recorded date.
+    /// The founder's clock may have been ahead, as with a hardware clock in local time, so that
+    /// <paramref name="seconds"/> is negative. Without the extra day, two recoveries would then repeat each other's
+    /// fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
     /// </summary>
     public static ulong SinceFounding(long seconds) => Within(Math.Min(seconds, 0) + Day) + Within(seconds);
 
+    /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
 
-    /// <summary>The generation, if this node is a survivor that has yet to promise a view in it.</summary>
-    public static ClusterGeneration? Recovering(this Started started) =>
-        started.Generation is { Role: GenerationRole.Founder, Lost.IsEmpty: false } generation
-        && started.History?.Epoch < FirstEpochOf(generation)
-            ? generation
-            : null;
+    /// <summary>
+    /// Returns the node's generation if the node is a survivor of a recovery and has yet to promise a view in that
+    /// generation; otherwise null.
+    /// </summary>
+    public static ClusterGeneration? Recovering(this Started started)
+    {
+        if (started.Generation is not { Role: GenerationRole.Founder, Lost.IsEmpty: false } generation) return null;
+        return started.History?.Epoch < FirstEpochOf(generation) ? generation : null;
+    }
 }
 
 /// <summary>
-/// This node of a pair continues with the state that it has, in a view above the given epoch. It has not met its peer
-/// since it started, so the peer may have worked alone.
+/// Reports that this node of a two-node cluster takes over: it continues with the state that it has, in a view above
+/// the given epoch. It has not met its peer since it started, so the peer may have worked alone.
 /// </summary>
 internal sealed record TakeoverBegun(ulong Epoch) : Event;

@@ -4,10 +4,12 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// How membership weighs nodes when it chooses among possible views (paper 4.2.3). No safety rests on it.
+/// Counts votes for membership when it chooses among possible views (paper 4.2.3). This only estimates which nodes
+/// would have quorum. The quorum component makes the real decision, so safety does not depend on this type.
 /// </summary>
-/// <param name="Quorum">The electorates of this node's view, unless that view has lost by them.</param>
-/// <param name="Winners">The members of that view, once it is known to have won.</param>
+/// <param name="Zones">The nodes of each zone; empty if the cluster has no zones.</param>
+/// <param name="Quorum">The electorates of this node's view; null if it has none, or lacks quorum under them.</param>
+/// <param name="Winners">The members of that view, once it is known to have quorum; otherwise null.</param>
 internal readonly record struct Majorities(
     Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? Quorum = null, NodeSet? Winners = null)
 {
@@ -23,9 +25,14 @@ internal readonly record struct Majorities(
     public bool WinsOutright(NodeSet nodes)
     {
         if (Quorum is null)
-            return Zones.Count == 0
-                ? Votes.IsMajority(nodes)
-                : ZoneTree.Weigh(Zones, NodeSet.FirstNodes(NodeSet.Capacity), nodes, Votes.Of) > 0;
+        {
+            if (Zones.Count == 0) return Votes.IsMajority(nodes);
+
+            // Weighing gives 1 for a majority, 0 for a tie, and -1 for a minority.
+            var allNodes = NodeSet.FirstNodes(NodeSet.Capacity);
+            return ZoneTree.Weigh(Zones, allNodes, nodes, Votes.Of) > 0;
+        }
+
         if (Winners is { } winners && nodes.Contains(winners)) return true;
         for (var i = 0; i < Quorum.InForce.Count; i++)
             if (Quorum.InForce[i].Weigh(nodes) <= 0)

@@ -14,8 +14,9 @@ namespace Ocf.Nodes;
 /// both facts survive a crash. So two different member lists never share a view id, even if messages are lost, delayed
 /// or duplicated.
 /// <para>
-/// This folder turns connectivity into an agreed <c>View</c>. <c>Contacts</c> decides which nodes can form one,
-/// <c>Grace</c> decides when, and <c>Agreement</c> runs the protocol with each node's <c>Promise</c>.
+/// This folder turns connectivity into an agreed <c>View</c>. <see cref="Contacts"/> decides which nodes can form one,
+/// <see cref="Grace"/> decides when, and <see cref="Agreement"/> runs the protocol with each node's
+/// <see cref="Promise"/>.
 /// <c>BrokenLinks</c>, <c>BadLinks</c> and <c>LossyNodes</c> choose whom to leave out when links fail.
 /// <c>ElectorateChange</c> replaces the electorates by which <c>ViewQuorum</c> judges a view.
 /// </para>
@@ -217,6 +218,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         return hasWeighingChanged || needsView;
     }
 
+    /// <summary>Handles an event about quorum or electorates. Returns true if a new view is needed.</summary>
     private bool StepQuorum(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -285,7 +287,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     /// <summary>
     /// Adopts a peer's higher protocol level on a new node that is alone. An empty store has the oldest level, which
     /// cannot record what runs on this node, and that must be recorded before the peer's configuration replaces ours
-    /// (a-node-on-a-new-disk-remembers-what-it-found-running).
+    /// (scenario a-node-on-a-new-disk-remembers-what-it-found-running).
     /// </summary>
     private bool TryAdoptLevel(int level, Effects effects)
     {
@@ -313,8 +315,8 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         _state.Speaks = started.Speaks;
         _promise.Restore(started, _state.Configuration.Properties.IsFounded);
 
-        // This node needs that level to tell its peers not to found a cluster. The evidence shows that its cluster has
-        // it.
+        // A new node that knows that its cluster exists needs this level to tell its peers not to found another one.
+        // Raising the level is safe, because the evidence of the cluster shows that the cluster already has it.
         if (_promise is { OnlyJoins: true, Level: < FeatureLevel.Identity }
             && started.Speaks.Contains(FeatureLevel.Identity))
         {
@@ -351,13 +353,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
 
         if (Phase == MembershipPhase.Promised)
         {
-            var founder = _promise.Founder;
-            var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
-            // Do not wait for a founder with narrow links, because its view would not arrive
-            // (a-node-that-loses-large-packets-stays-out-after-a-reboot).
-            waits &= isLeftOver || group.Contains(founder)
-                || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
-            if (waits && _state.IncarnationOf(founder) == _promise.FounderIncarnation) return;
+            if (ShouldWaitForFounder(group, isLeftOver)) return;
             _state.Phase = MembershipPhase.Stable;
         }
 
@@ -374,11 +370,24 @@ public sealed class Membership : IMembership, IDescribed, IInspected
         }
     }
 
+    /// <summary>Whether the view that this node has promised can still be expected from its founder.</summary>
+    private bool ShouldWaitForFounder(NodeSet group, bool isLeftOver)
+    {
+        var founder = _promise.Founder;
+        var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
+
+        // Do not wait for a founder whose links lose large packets, because its view would not arrive
+        // (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
+        waits &= isLeftOver || group.Contains(founder)
+            || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
+        return waits && _state.IncarnationOf(founder) == _promise.FounderIncarnation;
+    }
+
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
 
     /// <summary>
     /// Whether to delay a proposal for a member behind a link that may heal. Such a member is not dropped merely to
-    /// admit a newcomer, nor if the view needs its votes (a-slow-disk-is-kept-when-two-members-are-lost).
+    /// admit a newcomer, nor if the view needs its votes (scenario a-slow-disk-is-kept-when-two-members-are-lost).
     /// </summary>
     private bool WaitsForLink(NodeSet group)
     {
@@ -392,7 +401,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
 
     /// <summary>
     /// Whether an unfit coordinator should hand over, by becoming the youngest member of the next view. This requires a
-    /// fit successor, or each view would call for another (a-slow-disk-without-a-successor-keeps-its-view).
+    /// fit successor, or each view would call for another (scenario a-slow-disk-without-a-successor-keeps-its-view).
     /// </summary>
     private bool IsHandOverDue
     {

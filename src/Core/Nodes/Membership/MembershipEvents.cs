@@ -41,23 +41,25 @@ public sealed partial record Propose(
 /// proposer needs to order the members by age, and the newest incarnation of each node with which the sender has agreed
 /// to be in a view.
 /// </summary>
-/// <param name="IsNew">The node may have forgotten what it promised before.</param>
+/// <param name="LastSeen">By node index: the newest incarnation with which the sender agreed to be in a view.</param>
+/// <param name="IsNew">True if the sender's store was empty or rolled back, so it may have forgotten promises.</param>
 /// <param name="Born">The epoch in which the sender joined its current view; zero without a view.</param>
-/// <param name="View">The sender's current view, as one number.</param>
+/// <param name="View">The sender's current view, as <see cref="ViewId.Packed"/>.</param>
 /// <param name="Level">The protocol level that the sender has promised: the proposed one, or a newer one.</param>
-/// <param name="Before">The last view that the node promised to another proposer, as one number.</param>
+/// <param name="Before">The last view that the sender promised to another proposer, also packed.</param>
 /// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>
 /// <param name="Electorates">
 /// Absent if the sender has never had a quorum rule other than the majority or <c>two-node</c>.
 /// </param>
-/// <param name="Memory">Absent below protocol level 4.</param>
+/// <param name="Memory">The evidence for detecting rolled-back disks. Absent below protocol level 4.</param>
 /// <param name="OnlyJoins">True if the sender has no vote yet, and has evidence that the cluster exists.</param>
 /// <param name="LastPairView">
-/// While a pair is being dissolved: a view of both nodes in which the sender had everything that either had committed
-/// alone. Otherwise zero.
+/// While <c>two-node</c> is being turned off: a view of both nodes in which the sender had everything that either had
+/// committed alone. Otherwise zero. See <see cref="PairTransition"/>.
 /// </param>
 /// <param name="PairEndedAfter">
-/// A view directly after which the sender installed a view with different votes that had both nodes of the pair.
+/// The view after which the pair ended: the sender's very next view had both nodes of the pair, under the new votes.
+/// Zero if there is none.
 /// </param>
 [Wire(3, 1), ReleasedAt(2, 3)]
 public sealed partial record Accept(
@@ -139,11 +141,17 @@ public sealed record ViewInstalled(View View) : Event;
 /// </summary>
 public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
-/// <summary>Sent by quorum: that view has quorum, so its members together know what earlier views agreed on.</summary>
+/// <summary>
+/// Raised by quorum when a view that has members with new disks gains quorum. Its members then together know everything
+/// that earlier views agreed on.
+/// </summary>
 public sealed record PastIsKnown(ViewId View) : Event;
 
 /// <summary>Raised by the layer above: the remote nodes that this node must include when it proposes a view.</summary>
-/// <param name="Outdated">A view that has different remote nodes, or has lost messages to one; otherwise none.</param>
+/// <param name="Outdated">
+/// The view that must be replaced, because it has different remote nodes or has lost messages to one; otherwise
+/// <see cref="ViewId.None"/>.
+/// </param>
 /// <param name="Yielding">
 /// The members that must not coordinate the next view, because they do not reach some remote node.
 /// </param>
@@ -158,13 +166,13 @@ public sealed record NodesBarred(NodeSet Nodes) : Event;
 /// </summary>
 public sealed record NodesDismissed(NodeSet Nodes) : Event;
 
-/// <summary>These barred nodes are heard again, and would have joined.</summary>
+/// <summary>Lists the nodes that would have joined the view, but are kept out by <see cref="NodesBarred"/>.</summary>
 public sealed record NodesKeptOut(NodeSet Nodes) : Event;
 
 /// <summary>A disk of this node has held up an agreement for longer than a heartbeat, and works again.</summary>
 public sealed record AgreementHeldUp : Event;
 
-/// <summary>A node has listened long enough to propose.</summary>
+/// <summary>The timer that ends a starting node's wait for other nodes, after which it may propose a view.</summary>
 public sealed record ListenDue : Alarm
 {
     public static ListenDue Instance { get; } = new();
@@ -192,7 +200,7 @@ internal static class IncarnationList
 /// <summary>
 /// Lists the nodes that would join in a view that this node has accepted, and that others may already have installed.
 /// </summary>
-/// <param name="Installed">The view of this node.</param>
+/// <param name="Installed">The view that this node still has installed.</param>
 internal sealed record JoinersPromised(NodeSet Nodes, ViewId Installed) : Event;
 
 /// <summary>A node on an empty disk has stored the protocol level of its cluster before it joins a view.</summary>

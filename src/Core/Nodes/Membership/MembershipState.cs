@@ -9,10 +9,13 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
+    // The fields of the last BeaconSet that was raised.
     private (ulong, int, NodeSet, bool) _reportedBeacon;
 
     // The last snapshot from liveness, which still includes remote and dismissed nodes.
     private Connectivity? _withRemotes;
+
+    // The remote nodes that this node should include when it proposes a view.
     private NodeSet _remotes;
 
     // A new configuration whose timeouts are not in force yet; see ApplyTimeouts.
@@ -68,14 +71,15 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public Connectivity? Connectivity { get; private set; }
 
     /// <summary>
-    /// Whether the view is spent: contact with a member was lost in it, so the link dropped its queued messages. The
-    /// layers above must then start over in a new view, even if the member is back.
+    /// Whether messages of this view were lost, because a link dropped its queue when contact with a member broke. Such
+    /// a view is called spent: the layers above must start over in a new view, even if the member is back. A takeover
+    /// and a change of the remote nodes also set this flag, to force a new view.
     /// </summary>
     public bool IsSpent { get; set; }
 
     /// <summary>
-    /// A change of the configuration needs a new view. Unlike a spent view, that is no reason to leave out a member
-    /// with bad links (a-change-evicts-no-member-with-bad-links).
+    /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="IsSpent"/>, this is no
+    /// reason to leave out a member with bad links (scenario a-change-evicts-no-member-with-bad-links).
     /// </summary>
     public bool IsOutdated { get => field || Electorates.NeedsNewView; private set; }
 
@@ -114,14 +118,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public Contacts Contacts { get; } = new(self, configuration);
 
-    /// <summary>The id of the view as one number.</summary>
+    /// <summary>The packed id of the installed view, which heartbeats announce; zero without a view.</summary>
     public ulong Beacon => View?.Id.Packed ?? 0;
 
     public bool IsListeningOrDeparted => Phase is MembershipPhase.Listening or MembershipPhase.Departed;
 
     private NodeSet Refused => Refusals.Nodes | KeptOut | Complaints.Excluded;
 
-    /// <inheritdoc cref="IsOutdated"/>
+    /// <summary>Requests a new view by setting <see cref="IsOutdated"/>, if a view is installed.</summary>
     public void Outdate() => IsOutdated |= View is not null;
 
     public void UpdateConnectivity(Connectivity connectivity)
@@ -142,8 +146,13 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (_next is not null) ApplyTimeouts();
     }
 
-    private NodeSet UnknownTo(NodeSet peers) =>
-        (_withRemotes?.UnknownTo(peers, Latest) ?? NodeSet.Empty) - ((View?.Nodes | View?.Remotes) ?? NodeSet.Empty);
+    /// <summary>Returns the nodes outside the view that one of these peers may not have in its configuration.</summary>
+    private NodeSet UnknownTo(NodeSet peers)
+    {
+        var unknown = _withRemotes?.UnknownTo(peers, Latest) ?? NodeSet.Empty;
+        var inView = (View?.Nodes | View?.Remotes) ?? NodeSet.Empty;
+        return unknown - inView;
+    }
 
     /// <summary>The remote nodes that a view of these members could name.</summary>
     private NodeSet RemotesFor(NodeSet members) =>
@@ -195,7 +204,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void Apply(RemotesWanted wanted)
     {
         Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes), Latest.RemoteNodes, wanted.Nodes);
-        // This node is the one that asks, so it yields too.
+        // This node is the coordinator that requests the handover, so it is among the members that must not coordinate.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _remotes = wanted.Nodes;
         Yielding = wanted.Yielding;
@@ -244,14 +253,16 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Refusals.Forgive(view.Nodes);
     }
 
-    /// <summary>The nodes with which this one should be in a view now, itself included.</summary>
-    /// <param name="isLeftOver">Better connected nodes form a group without this one.</param>
+    /// <summary>Recomputes the contacts, and returns the nodes with which this one should be in a view.</summary>
+    /// <param name="isLeftOver">True if better connected nodes form a group without this one.</param>
     public NodeSet Group(Instant now, Effects effects, out bool isLeftOver)
     {
         Refusals.Expire(now);
         _needsBarred = false;
         var group = Check(now, effects, out isLeftOver);
-        // This node may reach a member that the others have lost (a-kept-out-node-joins-to-save-the-quorum).
+        // Try again with the barred nodes if there is no majority without them. That can be so even if this node
+        // reaches a majority, because the others may have lost a member
+        // (scenario a-kept-out-node-joins-to-save-the-quorum).
         _needsBarred = !KeptOut.IsEmpty && !Contacts.HasMajority;
         return _needsBarred ? Check(now, effects, out isLeftOver) : group;
     }
@@ -275,15 +286,16 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>
     /// Whether a proposal names the current incarnation of each member, no unknown node, and votes that each member can
     /// accept. A newcomer may have skipped votes that have since been replaced. It would then not answer, and be
-    /// refused and fenced (a-burst-of-changes-keeps-no-restarted-node-out).
+    /// refused and fenced (scenario a-burst-of-changes-keeps-no-restarted-node-out).
     /// </summary>
     public bool AreCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
             if (propose.LifeOf(member) != IncarnationOf(member))
                 return false;
-        if (propose.Votes != 0 && View?.Nodes.Contains(propose.Members) != true
-            && propose.Votes != Votes.For(propose.Members - self, Connectivity)) return false;
+        var addsNodes = View?.Nodes.Contains(propose.Members) != true;
+        if (propose.Votes != 0 && addsNodes && propose.Votes != Votes.For(propose.Members - self, Connectivity))
+            return false;
         return RemotesFor(propose.Members).Contains(propose.Named() - propose.Members);
     }
 
@@ -331,6 +343,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         return peers;
     }
 
+    /// <summary>Whether the condition holds for some other member's beacon and this node's, in that order.</summary>
     private bool HasMember(Func<ulong, ulong, bool> isSo)
     {
         if (View is not { } view || Connectivity is not { } connectivity) return false;
@@ -349,13 +362,16 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </param>
     public int CommonLevel(NodeSet members, NodeSet strangers = default)
     {
-        // No release before that level reads a configuration with remote nodes.
+        // A configuration with remote nodes implies their protocol level, because no earlier release can read it.
         var least = Latest.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, FeatureLevel.RemoteNodes);
         if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
         foreach (var remote in Latest.RemoteNodes - strangers)
-            newest = Math.Min(
-                newest, Math.Max(least, _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0));
+        {
+            var remoteNewest = _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0;
+            newest = Math.Min(newest, Math.Max(least, remoteNewest));
+        }
+
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
         return Math.Max(newest, Speaks.Oldest);
     }
@@ -369,7 +385,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(Speaks.Contains(level), Speaks, level);
         Invariant.That((Beacon & ViewId.Spent) == 0, Beacon); // No founder's index uses that bit.
         // Ask for no view while a link is broken. A leader that has not learned of the break would renew it in vain at
-        // every round trip (a-member-that-loses-packets-is-excluded-alone,
+        // every round trip (scenario a-member-that-loses-packets-is-excluded-alone,
         // a-view-is-not-renewed-again-while-a-link-stays-broken).
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
         var isMajority = View is not null && Contacts.WinsOutright(View.Nodes);

@@ -4,15 +4,16 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The joint phase of a change to or from <c>two-node</c> (paper 4.2.4). One node of a pair is a quorum by itself,
-/// which need not overlap with a majority under other votes. So after such a change a node's view has quorum only if it
-/// includes both nodes of the pair, until the node's log has caught up in such a view. By then both have the new votes
-/// on disk, and this node has everything that either committed alone.
+/// Keeps quorum safe while a cluster changes to or from <c>two-node</c>, like the joint consensus of Raft (paper
+/// 4.2.4). One node of a pair is a quorum by itself, which need not overlap with a majority under other votes. So after
+/// such a change both nodes of the pair are <see cref="Required"/>: a view has quorum only if it includes them. That
+/// lasts until this node's log has caught up in such a view. By then both have the new votes on disk, and this node has
+/// everything that either committed alone.
 /// </summary>
 /// <remarks>
-/// When the pair is dissolved, a node may already have those commits, because it caught up in a view of both and
-/// neither has been in another view since. It is then enough that any member has installed a view of both under the new
-/// votes (a-crash-as-two-node-ends-costs-no-quorum).
+/// There is a shortcut when the pair is dissolved. A node may already have those commits, because it caught up in a
+/// view of both (<see cref="LastPairView"/>) and neither has been in another view since. It is then enough that any
+/// member has installed a view of both under the new votes (scenario a-crash-as-two-node-ends-costs-no-quorum).
 /// </remarks>
 internal sealed class PairTransition
 {
@@ -22,11 +23,12 @@ internal sealed class PairTransition
     private NodeSet _pair;
     private bool _halfHasQuorum;
 
-    // Since this node last caught up beside its peer, some revision may have had two-node.
+    // Whether some revision of the configuration may have had two-node since this node last caught up in a view with
+    // its peer, and whether the latest revision has it.
     private bool _mayHaveBeenPair = true;
     private bool _latestIsPair;
 
-    // The last view of both nodes in which this node has had all that either has committed alone.
+    // The packed id of the last view of both nodes in which this node had everything that either had committed alone.
     private ulong _inStep;
 
     /// <inheritdoc cref="PairRecord.LastPairView"/>
@@ -47,11 +49,11 @@ internal sealed class PairTransition
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
         _halfHasQuorum = PairRules.HalfHasQuorum(configuration);
         _latestIsPair = _halfHasQuorum;
-        if (started.Level < FeatureLevel.PairTransitions || configuration.Agreed.Text == "")
-            _pair = PairOf(configuration);
+        var hasNoAgreedRevision = configuration.Agreed.Text == "";
+        if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision) _pair = PairOf(configuration);
         else (_pair, Required, LastPairView) = _stored;
 
-        // A new generation starts with the same joint phase, because any of its founders may have the longest log.
+        // A new generation requires all its founders in the same way, because any of them may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.Recovering() is not null || started.History is { IsNew: true }))
         {
@@ -64,6 +66,8 @@ internal sealed class PairTransition
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
         _latestIsPair = PairRules.HalfHasQuorum(next);
+
+        // A revision that this node has skipped may have had two-node.
         _mayHaveBeenPair |= _latestIsPair || next.Agreed.Number != previous.Agreed.Number + 1;
     }
 
@@ -73,7 +77,7 @@ internal sealed class PairTransition
         if (level < FeatureLevel.PairTransitions) return;
         var halfHasQuorum = PairRules.HalfHasQuorum(votes);
         // Two nodes that needed each other for a quorum have committed nothing alone
-        // (a-survivor-with-most-of-the-new-votes-has-quorum).
+        // (scenario a-survivor-with-most-of-the-new-votes-has-quorum).
         var endsPlainPair = !_mayHaveBeenPair && PairOf(votes).IsEmpty;
         if (!endsPlainPair && (PairOf(votes) != _pair || halfHasQuorum != _halfHasQuorum))
         {
@@ -89,20 +93,24 @@ internal sealed class PairTransition
         Store(effects);
     }
 
-    /// <param name="view">The view that this node promised last.</param>
+    /// <summary>
+    /// Called when the view that this node promised last is installed. Ends the transition if the shortcut applies.
+    /// </summary>
     public void OnInstalled(View view, Effects effects)
     {
         if (view.Level < FeatureLevel.PairProofs) return;
+
+        // The pair stays in sync through a view of both that directly follows the last one.
         if (view.After != 0 && view.After == _inStep && view.Nodes == _pair) _inStep = view.Id.Packed;
         var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
         if (hasBothUnderNewVotes && view.After != 0) EndedAfter = view.After;
 
         // Without electorates, only another member's proof can have emptied the view's required nodes.
-        if (LastPairView != 0 && (LastPairView == EndedAfter || view is { Required.IsEmpty: true, Electorates: null }))
-            Complete(effects);
+        var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
+        if (LastPairView != 0 && (LastPairView == EndedAfter || isProvedByPeer)) Complete(effects);
     }
 
-    /// <param name="view">The view that this node promised last.</param>
+    /// <summary>Ends the transition, because the log has caught up in the view that this node promised last.</summary>
     public void OnCaughtUp(View view, Effects effects)
     {
         if (view.Nodes == _pair) _inStep = view.Id.Packed;

@@ -11,7 +11,7 @@ internal sealed class Precedence(NodeSet configured)
 {
     private Place[] _places = new Place[configured.IndexLimit];
 
-    /// <summary>The members of a view with most votes, as far as they are heard; none without one.</summary>
+    /// <summary>The heard members of a view that has a majority of the votes; empty if there is no such view.</summary>
     public NodeSet Majority { get; private set; }
 
     /// <summary>Recomputes the order from a connectivity snapshot.</summary>
@@ -24,10 +24,13 @@ internal sealed class Precedence(NodeSet configured)
         foreach (var node in nodes)
         {
             var its = LastViewOf(node, connectivity, view, isNew);
-            var age = its == view?.Id ? view.PlaceOf(node) : its.Founder == node ? 0 : 1;
+            int age;
+            if (its == view?.Id) age = view.PlaceOf(node);
+            else age = its.Founder == node ? 0 : 1;
             _places[node.Index] = new Place(its, NodeSet.Empty, slow.Contains(node), age);
         }
 
+        // Group the nodes by view, visiting each view once.
         foreach (var node in nodes)
         {
             var its = ViewOf(node);
@@ -47,6 +50,7 @@ internal sealed class Precedence(NodeSet configured)
     /// <summary>The nodes known to be in the same view, itself included; none if it is in no view.</summary>
     public NodeSet MembersWith(NodeId node) => _places[node.Index].Members;
 
+    /// <summary>Whether the first node has a better right to lead than the second.</summary>
     public bool IsBefore(NodeId node, NodeId other)
     {
         ref readonly var one = ref _places[node.Index];
@@ -63,12 +67,13 @@ internal sealed class Precedence(NodeSet configured)
             : one.View.Founder.Index < two.View.Founder.Index;
     }
 
-    /// <summary>
-    /// Returns the view that a node is assumed to be in. A member of our view that reports no newer one is in it, or
-    /// about to be. If it does not report our view soon, it has promised another since. The others then do not count it
-    /// as a member, so this node must not wait for it to lead. The last heartbeat of a member that is no longer heard
-    /// is no evidence of that.
-    /// </summary>
+    /// <summary>Returns the view that a node is assumed to be in.</summary>
+    /// <remarks>
+    /// Normally that is the view in its last heartbeat. A member of this node's view that reports an older one is
+    /// assumed to be in this view in two cases: the view is recent, so the member is about to install it; or the member
+    /// is no longer heard, so its heartbeat is out of date. Otherwise it has promised another view since. The others
+    /// then do not count it as a member, so this node must not wait for it to lead.
+    /// </remarks>
     private static ViewId LastViewOf(NodeId node, Connectivity connectivity, View? view, bool isNew)
     {
         var heartbeat = connectivity.Said[node.Index];
@@ -79,6 +84,7 @@ internal sealed class Precedence(NodeSet configured)
         return mayHaveInstalled && view.IncarnationOf(node) == heartbeat.Incarnation ? view.Id : its;
     }
 
+    /// <summary>The facts by which one node is ranked.</summary>
     /// <param name="Age">How many members of its view are older, as far as known.</param>
     private record struct Place(ViewId View, NodeSet Members, bool IsSlow, int Age);
 }

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The acceptor's persistent state: the newest epoch in which this node promised to take part, and for each node the
-/// newest incarnation with which it agreed to be in a view. Both are written before they are sent, and never decrease,
-/// even across crashes.
+/// The persistent state of a node as an acceptor in <see cref="Agreement"/>, as in Paxos: the newest epoch in which it
+/// promised to take part, and for each node the newest incarnation with which it agreed to be in a view. Both are
+/// written before they are sent, and never decrease, even across crashes.
 /// </summary>
 internal sealed class Promise(NodeSet configured)
 {
@@ -27,10 +27,10 @@ internal sealed class Promise(NodeSet configured)
     /// </summary>
     public bool IsNew { get; private set; } = true;
 
-    /// <summary>This node is new and has evidence that the cluster exists, so it must not found another one.</summary>
+    /// <summary>Whether this node is new and knows that the cluster exists, so that it must not found one.</summary>
     public bool OnlyJoins => IsNew && (_hasEvidence || _hasMetCluster);
 
-    /// <summary>Null below protocol level 4.</summary>
+    /// <summary>The evidence for detecting rolled-back stores. Null below protocol level 4.</summary>
     public PromiseMemory? Memory { get; private set; }
 
     public ulong Epoch { get; private set; }
@@ -72,7 +72,10 @@ internal sealed class Promise(NodeSet configured)
 
     public ulong NextEpoch => Math.Max(Epoch, Highest) + 1;
 
-    /// <param name="isFounded">True if the cluster file states that the cluster already exists.</param>
+    /// <summary>
+    /// Loads the state from the store. <paramref name="isFounded"/> is true if the cluster file states that the cluster
+    /// already exists.
+    /// </summary>
     public void Restore(Started started, bool isFounded)
     {
         Invariant.That(Epoch == 0, Epoch);
@@ -81,7 +84,7 @@ internal sealed class Promise(NodeSet configured)
         _incarnation = started.Incarnation;
         _store = started.Store;
 
-        // A generation has its own rule: its first quorum needs all founders.
+        // After a recovery or restore the evidence is not used, because a generation's first quorum needs all founders.
         _hasEvidence = started.Generation is null
             && (isFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
@@ -97,10 +100,14 @@ internal sealed class Promise(NodeSet configured)
         }
 
         Note(EpochGaps.FirstEpochOf(started.Generation));
+
+        // The survivors of a recovery bring the cluster's state, so their votes count.
         IsNew &= started.Recovering() is null;
     }
 
-    /// <summary>The last incarnation of a removed node is kept, because it may be added again.</summary>
+    /// <summary>
+    /// Grows the table for new nodes. The last incarnation of a removed node is kept, because it may be added again.
+    /// </summary>
     public void MakeRoomFor(NodeSet nodes)
     {
         configured |= nodes;
@@ -123,6 +130,7 @@ internal sealed class Promise(NodeSet configured)
         effects.Write(new LevelRecord(level));
     }
 
+    /// <summary>Promises to take part in the proposed view and in no older one, and persists that promise.</summary>
     public void Give(Propose propose, NodeId founder, Effects effects)
     {
         Invariant.That(propose.Epoch > Epoch, propose.Epoch, Epoch);

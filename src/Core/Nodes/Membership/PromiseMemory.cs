@@ -7,14 +7,17 @@ namespace Ocf.Nodes;
 public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch);
 
 /// <summary>
-/// Detects that a store was rolled back, for example to a disk snapshot: a peer remembers a promise that the store
-/// lacks. The node has then lost writes too, and must not vote until it has caught up. A store that never had a vote is
-/// checked as well, because process groups form their primaries without the cluster's quorum.
+/// A node's record of recent promises, its own and its peers', which it persists and sends with each
+/// <see cref="Accept"/>. From these the proposer detects that a store was rolled back, for example to a disk snapshot:
+/// a peer remembers a promise that the store lacks. The node has then lost writes too, and must not vote until it has
+/// caught up. A store that never had a vote is checked as well, because process groups form their primaries without the
+/// cluster's quorum.
 /// </summary>
 /// <param name="Own">
-/// The last promise to peers of each recent incarnation of the node, oldest first. Earlier ones cannot be checked.
+/// For each recent incarnation of this node, oldest first: its last promise of a view that had other members. Earlier
+/// incarnations cannot be checked.
 /// </param>
-/// <param name="Peers">By node index: the last view that was installed here with that node.</param>
+/// <param name="Peers">By node index: that node's promise of the last view that was installed here with it.</param>
 [Wire, Since(FeatureLevel.NewDisks)]
 public sealed partial record PromiseMemory(
     [Max(PromiseMemory.MaxOwn)] IReadOnlyList<PromiseMark> Own,
@@ -33,18 +36,26 @@ public sealed partial record PromiseMemory(
     /// Whether this store lacks a promise that a peer remembers, which proves a rollback. A promise from before the
     /// oldest recorded incarnation cannot be checked.
     /// </summary>
-    internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
-        && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
+    internal bool Lacks(PromiseMark mark)
+    {
+        if (Own.Count == 0 || mark.Incarnation < Own[0].Incarnation) return false;
+        return !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
+    }
 
     /// <summary>
     /// Whether this memory already has the incarnations of the view's members. A newcomer must be recorded if it was a
     /// member before. Otherwise a restart of this node would hide that the newcomer's old disk has come back
-    /// (the-snapshot-of-a-replaced-disk-continues-no-primary).
+    /// (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
     /// </summary>
     internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(each =>
-        each.Node == self || IncarnationOf(each.Node) == each.Incarnation
-        || (each.IsNew && (IncarnationOf(each.Node) == 0 || view.WentBack.Contains(each.Node))));
+    {
+        if (each.Node == self) return true;
+        var recorded = IncarnationOf(each.Node);
+        if (recorded == each.Incarnation) return true;
+        return each.IsNew && (recorded == 0 || view.WentBack.Contains(each.Node));
+    });
 
+    /// <summary>Records this node's promise. It replaces that of the same incarnation, or the oldest if full.</summary>
     internal PromiseMemory With(PromiseMark promised) => this with
     {
         Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwn - 1), promised],

@@ -36,14 +36,16 @@ internal sealed class Proposal(Propose propose)
     /// working. The founder can lack a view only alongside an earlier release; the members of the newest view then keep
     /// their age.
     /// </summary>
-    /// <param name="yielding">Members that cannot lead well now, and so count as the youngest.</param>
+    /// <param name="yielding">Members that would be poor coordinators now, and so count as the youngest.</param>
     /// <param name="votes">The configuration with the promised votes.</param>
-    /// <param name="won">The founder's view, if that has won its electorates.</param>
+    /// <param name="won">The founder's view, if it has quorum under its electorates; otherwise null.</param>
     public View ToView(NodeId founder, NodeSet yielding, ClusterConfiguration votes, View? won)
     {
         Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder), Missing, propose.Members, founder);
         var kept = _accepts[founder.Index]?.View ?? 0;
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
+
+        // Stays true if no member has promised another view since the one that this view continues.
         var isNext = true;
         var required = NodeSet.Empty;
         var wentBack = FindWentBack();
@@ -67,12 +69,16 @@ internal sealed class Proposal(Propose propose)
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
         var electorates = ToElectorates(votes, won, wentBack);
+
+        // A view that founds a cluster, or has required nodes, applies the zone rules at once if it wins under them.
         if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
             electorates = electorates?.WithZonesFromTheStart(id.Packed, propose.Members, votes);
 
-        // If no node is missing, there is no absent data to wait for.
+        // New members must not found a cluster if one of them shows that it already exists, unless no node is missing
+        // and so there is no absent data to wait for.
         var onlyJoins = areAllNew && !propose.Members.Contains(votes.MemberNodes)
             && (wentBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
+
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
         if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
         return new View(
@@ -80,7 +86,10 @@ internal sealed class Proposal(Propose propose)
             electorates, wentBack, onlyJoins);
     }
 
-    /// <summary>See <see cref="PairTransition"/>.</summary>
+    /// <summary>
+    /// Whether another acceptance proves that this member's change from <c>two-node</c> is complete, so that its
+    /// required nodes no longer apply. See <see cref="PairTransition"/>.
+    /// </summary>
     private bool HasPairEnded(Accept accept) =>
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
 
@@ -103,17 +112,25 @@ internal sealed class Proposal(Propose propose)
         return wentBack;
     }
 
+    /// <summary>Combines the members' electorate reports. Returns null if no member has sent one.</summary>
     private ViewElectorates? ToElectorates(ClusterConfiguration votes, View? won, NodeSet wentBack)
     {
         if (_accepts.All(accept => accept?.Electorates is null)) return null;
+
+        // The view inherits the quorum of the previous one if it has all its members, and none of them has promised
+        // another view in between.
         var inherits = won is not null && propose.Members.Contains(won.Nodes) && won.Members.All(member =>
             _accepts[member.Node.Index] is { } accept && accept.View == won.Id.Packed && accept.Before <= accept.View);
         return ViewElectorates.Of(propose.Members, votes, ReportOf, inherits);
 
-        // A rolled-back store may have lost what it had when it caught up.
-        ElectorateReport? ReportOf(NodeId node) => _accepts[node.Index] is { Electorates: { } report } accept
-            ? report with { Known = wentBack.Contains(node) || accept.OnlyJoins ? 0 : report.Known }
-            : null;
+        ElectorateReport? ReportOf(NodeId node)
+        {
+            if (_accepts[node.Index] is not { Electorates: { } report } accept) return null;
+
+            // A rolled-back store may have lost what it had when it caught up.
+            var mayHaveLostLog = wentBack.Contains(node) || accept.OnlyJoins;
+            return report with { Known = mayHaveLostLog ? 0 : report.Known };
+        }
     }
 
     /// <summary>

@@ -10,12 +10,14 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
 {
     private const int MaxDoublings = 2;
 
+    // By node index: when the refusal ends, and how often the node was refused since it last took part in a view.
     private Instant[] _until = new Instant[configured.IndexLimit];
     private int[] _count = new int[configured.IndexLimit];
 
     // The peers that refuse this node.
     private NodeSet _refusing;
 
+    /// <summary>The nodes that this node currently refuses.</summary>
     public NodeSet Nodes { get; private set; }
 
     /// <summary>How long a node is refused the first time.</summary>
@@ -53,18 +55,23 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
 
     /// <summary>
     /// Ends the refusal of a peer when that peer stops refusing this node. A peer does not answer a node that it
-    /// refuses, so its silence proved nothing. Otherwise the time to join after a failed fencing would pass unused
-    /// (a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
+    /// refuses, so its silence proved nothing. If the refusal went on, a node that was kept out would miss its chance
+    /// to join after a failed fencing (scenario a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
     /// </summary>
     public void UpdateConnectivity(Connectivity connectivity)
     {
         foreach (var peer in connectivity.Reachable - connectivity.Self)
-            if (connectivity.Said[peer.Index].Refuses.Contains(connectivity.Self)) _refusing += peer;
+        {
+            if (connectivity.Said[peer.Index].Refuses.Contains(connectivity.Self))
+            {
+                _refusing += peer;
+            }
             else if (_refusing.Contains(peer))
             {
                 _refusing -= peer;
                 Nodes -= peer;
             }
+        }
     }
 
     /// <summary>Ends the refusals whose time is over.</summary>

@@ -10,8 +10,8 @@ namespace Ocf.Nodes;
 public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<ViewId>, IPacked<ViewId>
 {
     /// <summary>
-    /// A flag added to the view id in a heartbeat: the sender has since lost contact with a member, and so messages,
-    /// and needs a new view.
+    /// A flag added to the packed view id in a heartbeat. It means that the sender needs a new view, typically because
+    /// it has lost contact with a member, and with it messages.
     /// </summary>
     public const ulong Spent = 1 << 7;
 
@@ -21,12 +21,16 @@ public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<
     /// <summary>The view before the first view. It has no members.</summary>
     public static ViewId None => default;
 
-    /// <summary>Both parts in one number, in the same order as the ids themselves.</summary>
+    /// <summary>
+    /// The id as one number that sorts like the id: the founder's index in the low byte, and the epoch above it.
+    /// </summary>
     public ulong Packed => Epoch << 8 | Founder.Index;
 
+    /// <summary>Unpacks an id, ignoring the <see cref="Spent"/> flag.</summary>
     public static ViewId FromPacked(ulong packed) =>
         new(packed >> 8, new NodeId((byte)(packed & (NodeSet.Capacity - 1))));
 
+    /// <summary>Unpacks an id. Returns false if the number has bits that belong to no id.</summary>
     public static bool TryUnpack(ulong packed, out ViewId view)
     {
         view = FromPacked(packed);
@@ -50,8 +54,8 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// coordinates, so a node that comes back does not take over at once.
 /// </summary>
 /// <param name="LastSeen">
-/// By node index: the newest incarnation of each node with which any member ever agreed to be in a view. What was
-/// learnt about an older incarnation of a node (that it is off, say) is out of date.
+/// By node index: the newest incarnation of each node with which any member ever agreed to be in a view. What is known
+/// about an older incarnation of a node, for example that it is off, is out of date.
 /// </param>
 /// <param name="Level">
 /// The protocol level in force. It rises once every node that was ever part of the cluster is present and speaks a
@@ -63,12 +67,14 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// </param>
 /// <param name="Remotes">
 /// The remote nodes that are to run resources in this view, each in its incarnation in <paramref name="LastSeen"/>.
-/// They are no members.
+/// They are not members.
 /// </param>
 /// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
 /// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
 /// <param name="Electorates">Absent if no member has ever had a rule beyond the majority or <c>two-node</c>.</param>
-/// <param name="WentBack">The newcomers whose stores lack a promise that another member remembers.</param>
+/// <param name="WentBack">
+/// The members whose stores were rolled back: they lack a promise that another member remembers.
+/// </param>
 /// <param name="OnlyJoins">
 /// True if all members are new and an absent node may have the data. The view then has no quorum.
 /// </param>
@@ -93,7 +99,9 @@ public sealed partial record View(
 
     public NodeSet Nodes { get; } = NodesOf(Members);
 
-    /// <summary>The members that may have forgotten what earlier views agreed on.</summary>
+    /// <summary>
+    /// The members whose stores were empty or rolled back. They may have forgotten what earlier views agreed on.
+    /// </summary>
     public NodeSet Newcomers
     {
         get
@@ -122,13 +130,14 @@ public sealed partial record View(
         return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required, Electorates, WentBack, OnlyJoins);
     }
 
-    /// <summary>The incarnation of that node which is a member, or zero.</summary>
+    /// <summary>Returns the incarnation in which a node is a member, or zero if it is not a member.</summary>
     public ulong IncarnationOf(NodeId node)
     {
         foreach (var member in _members)
             if (member.Node == node)
                 return member.Incarnation;
-        Invariant.That(!Contains(node), this, node); // A copy with other members would keep the set of the old ones.
+        // This fails if a 'with' expression has replaced Members, because Nodes is not recomputed then.
+        Invariant.That(!Contains(node), this, node);
         return 0;
     }
 

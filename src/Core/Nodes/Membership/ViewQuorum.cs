@@ -4,7 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Answers all quorum questions for a view that has electorates (paper 4.2.4). docs/internals/quorum.md has the proof.
+/// Answers all quorum questions for a view that has electorates (paper 4.2.4). While the electorate is being replaced,
+/// several are in force, and a set of nodes has quorum ("wins") only if it wins under each of them. A plain electorate
+/// has no rule but the majority. docs/internals/quorum.md has the proof.
 /// </summary>
 internal sealed class ViewQuorum
 {
@@ -32,7 +34,9 @@ internal sealed class ViewQuorum
     /// </summary>
     public Electorate? ReachableTarget => Target?.Decide(Members, _cluster).IsLost == false ? Target : null;
 
-    /// <summary>The nodes that may count a plain majority by their files, which is no longer in force.</summary>
+    /// <summary>
+    /// The nodes that may not have learnt that the plain majority is no longer in force, and may still count one.
+    /// </summary>
     public NodeSet Uninformed => _given.History.HasPlain ? NodeSet.Empty : _given.Configured - _given.History.Informed;
 
     /// <summary>
@@ -44,35 +48,49 @@ internal sealed class ViewQuorum
         get
         {
             if (Members.Contains(_given.Configured)) return Ruling.Of(isWon: true, DecidingRule.Majority);
+
+            // A view founds a cluster if no member has data, and no earlier view has made an attempt.
             var isFirst = InForce is [{ IsPlain: true }] || _given.History.Attempts[^1].View == _view.Id.Packed;
             var isFounding = Remembering.IsEmpty && InForce[0].IsPlain && isFirst;
             var ruling = Decide(isFounding ? Members : Remembering);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
             if (_given.Inherits) return Ruling.Of(isWon: true, DecidingRule.Witness);
 
-            // The witness has no grant for the view that made an attempt, so it could not refuse a stale half.
-            return Undecided.All(each => each.View <= _given.Known)
-                ? ruling
-                : Ruling.Of(isWon: false, DecidingRule.Witness);
+            // Ask the witness only if some member has caught up in or after the view of each undecided attempt. The
+            // witness has no grant for the view that made an attempt, so it could not refuse an outdated half itself.
+            var isUpToDate = Undecided.All(each => each.View <= _given.Known);
+            return isUpToDate ? ruling : Ruling.Of(isWon: false, DecidingRule.Witness);
         }
     }
 
     /// <summary>The request for the witness's vote, or null unless the witness decides this view.</summary>
-    public VoteWanted? Claim => Ruling.Outcome == QuorumOutcome.NeedsWitness
-        ? new VoteWanted(
-            _view.Id, [.. Undecided.Select(each => each.Electorate.Identity).Distinct()],
-            ViewId.FromPacked(_given.Known), _given.Keepers) { InForce = InForce }
-        : null;
+    public VoteWanted? Claim
+    {
+        get
+        {
+            if (Ruling.Outcome != QuorumOutcome.NeedsWitness) return null;
+            var identities = Undecided.Select(each => each.Electorate.Identity).Distinct();
+            var known = ViewId.FromPacked(_given.Known);
+            return new VoteWanted(_view.Id, [.. identities], known, _given.Keepers) { InForce = InForce };
+        }
+    }
 
     /// <summary>
-    /// The vote request of a view that has won by a handover instead of by the witness. The grant is needed only to bar
-    /// a node that has left and forgotten the handover (a-reverted-node-gets-no-vote-after-its-handover).
+    /// The vote request of a view that has won by a handover instead of by the witness; otherwise null. The grant is
+    /// needed only to bar a node that has left and forgotten the handover
+    /// (scenario a-reverted-node-gets-no-vote-after-its-handover).
     /// </summary>
-    public VoteWanted? ClaimForRecord => InForce[0].HandedOverIn != 0 && Ruling.Outcome == QuorumOutcome.Won
-        && Target is { } target && NeedsWitness(target, Members)
-        ? new VoteWanted(_view.Id, [target.Identity], ViewId.FromPacked(_given.Known), _given.Keepers)
-            { IsForRecord = true }
-        : null;
+    public VoteWanted? ClaimForRecord
+    {
+        get
+        {
+            var hasWonByHandover = InForce[0].HandedOverIn != 0 && Ruling.Outcome == QuorumOutcome.Won;
+            if (!hasWonByHandover) return null;
+            if (Target is not { } target || !NeedsWitness(target, Members)) return null;
+            var known = ViewId.FromPacked(_given.Known);
+            return new VoteWanted(_view.Id, [target.Identity], known, _given.Keepers) { IsForRecord = true };
+        }
+    }
 
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
     public bool MeetsAllLaterQuorums => InForce.Append(Electorate.Of(_cluster, Members))
@@ -82,6 +100,7 @@ internal sealed class ViewQuorum
 
     private NodeSet Remembering => Members - _view.Newcomers;
 
+    /// <summary>The attempts under which the members with data need the witness's vote.</summary>
     private IEnumerable<ElectorateAttempt> Undecided =>
         _given.History.Attempts.Where(each => NeedsWitness(each.Electorate, Remembering));
 
@@ -106,11 +125,17 @@ internal sealed class ViewQuorum
         return Of(_view, _given with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
     }
 
-    /// <summary>The worst ruling of the electorates in force.</summary>
+    /// <summary>
+    /// Returns the worst ruling of the electorates in force. Among equal outcomes, the one that was decided latest in
+    /// the chain of rules is returned.
+    /// </summary>
     public Ruling Decide(NodeSet nodes) => InForce.Select(each => each.Decide(nodes, _cluster))
         .MinBy(ruling => (ruling.Outcome, -(int)ruling.Rule));
 
-    /// <summary>The ruling for these nodes in the next view, however far a change gets in this one.</summary>
+    /// <summary>
+    /// Predicts the ruling for these nodes in the next view. The target may or may not be established by then, so this
+    /// is the worse of the two cases.
+    /// </summary>
     public Ruling Foresee(NodeSet nodes)
     {
         var now = Decide(nodes);
@@ -134,12 +159,22 @@ internal sealed class ViewQuorum
         return Target is null || MeetsEveryWinner(Target, holders);
     }
 
-    /// <summary>Whether one of these members of a quorate view has every write of earlier views.</summary>
-    /// <param name="behind">The asked members that may have forgotten some writes.</param>
-    public bool IsReadQuorum(NodeSet asked, NodeSet behind) => asked.Contains(_given.Configured) || InForce.All(
-        each => each.Decide(asked - behind, _cluster).Outcome == QuorumOutcome.Won
-            // The witness vouches for the members together, and only if it was asked.
-            || (asked == Members && NeedsWitness(each, asked - behind) && NeedsWitness(each, Remembering)));
+    /// <summary>
+    /// Whether one of the <paramref name="asked"/> members of a quorate view must have every write of earlier views.
+    /// <paramref name="behind"/> are those of them that may have forgotten some writes.
+    /// </summary>
+    public bool IsReadQuorum(NodeSet asked, NodeSet behind)
+    {
+        if (asked.Contains(_given.Configured)) return true;
+        var upToDate = asked - behind;
+        return InForce.All(each =>
+        {
+            if (each.Decide(upToDate, _cluster).Outcome == QuorumOutcome.Won) return true;
+
+            // The witness vouches only for all members together, and only if the view needed its vote.
+            return asked == Members && NeedsWitness(each, upToDate) && NeedsWitness(each, Remembering);
+        });
+    }
 
     private static ViewQuorum? Of(View view, ViewElectorates given, ClusterConfiguration cluster) =>
         given is { History.Attempts: [{ Electorate.IsPlain: true }], Target: null or { IsPlain: true } }

@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Tracks which set of votes decides a view's quorum (paper 4.2.4). All members must count alike, so each proposal
 /// names its votes. A node that has applied new votes still agrees to the old ones until a view has the new ones.
-/// Otherwise a slow node would delay the view after a crash (a-crash-while-votes-change-costs-no-quorum).
+/// Otherwise a slow node would delay the view after a crash (scenario a-crash-while-votes-change-costs-no-quorum).
 /// </summary>
 /// <remarks>
 /// The old and the new votes cannot give quorum to two disjoint partitions (<see cref="VoteChange.CanSplit"/>). A third
@@ -22,8 +22,10 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     private Choice? _promised;
 
     // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
-    // them in force, as this node would if it had started a moment later. Its first view ends that.
+    // them in force, as this node would if it had started a moment later. Cleared when the first view is installed.
     private Choice? _passed;
+
+    // Whether the installed view uses two-node.
     private bool _isPair = PairRules.HalfHasQuorum(first);
 
     /// <summary>
@@ -49,14 +51,17 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         if (_next is null) _inForce = new Choice(next, hash);
     }
 
-    /// <summary>Whether the node has other votes than its view, and all these peers have applied them too.</summary>
+    /// <summary>
+    /// Whether this node has applied votes that differ from those in force, and all these peers have applied them too.
+    /// </summary>
     public bool AreDue(NodeSet peers, Connectivity? connectivity)
     {
         if (_next is not { } next) return false;
         Invariant.That(next.Hash != _inForce.Hash, next.Hash, _inForce.Hash);
-        // The only node of a cluster would give up its quorum for a node that has yet to come.
-        if (peers.IsEmpty && _inForce.Members.Count == 1
-            && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
+
+        // The only node of a cluster keeps its votes while it is alone, if the new ones would cost it the quorum.
+        var isOnlyNode = peers.IsEmpty && _inForce.Members.Count == 1;
+        if (isOnlyNode && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
             if (!SettingList.AgreeOnVital(connectivity?.Said[peer.Index].Configuration ?? 0, settings))
@@ -65,16 +70,23 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     }
 
     /// <summary>The new votes, if all nodes in contact have applied them and no view here has them yet.</summary>
-    public Votes? DueIn(Connectivity connectivity) => _next is { } next
-        && AreDue(connectivity.Reachable - connectivity.Self, connectivity)
-        ? new Votes(next.Configuration.Nodes)
-        : null;
+    public Votes? DueIn(Connectivity connectivity)
+    {
+        if (_next is not { } next) return null;
+        var peers = connectivity.Reachable - connectivity.Self;
+        return AreDue(peers, connectivity) ? new Votes(next.Configuration.Nodes) : null;
+    }
 
-    /// <summary>The votes that this node proposes to these peers, as a hash.</summary>
-    public ulong For(NodeSet peers, Connectivity? connectivity) =>
-        _next is { } next && (AreDue(peers, connectivity) || !_inForce.Members.Contains(peers))
-            ? next.Hash
-            : _inForce.Hash;
+    /// <summary>
+    /// Returns the hash of the votes that this node proposes to these peers. These are the new votes if all peers have
+    /// applied them, or if the old ones lack a peer.
+    /// </summary>
+    public ulong For(NodeSet peers, Connectivity? connectivity)
+    {
+        if (_next is not { } next) return _inForce.Hash;
+        var usesNewVotes = AreDue(peers, connectivity) || !_inForce.Members.Contains(peers);
+        return usesNewVotes ? next.Hash : _inForce.Hash;
+    }
 
     /// <summary>
     /// Whether this node can agree to a proposal's votes. A proposal at protocol level 1 names none; votes cannot
@@ -87,11 +99,12 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         return propose.Votes == earlier.Hash && earlier.Members.Contains(propose.Members);
     }
 
-    /// <returns>The configuration with the promised votes.</returns>
+    /// <summary>Records the votes of a proposal that this node accepts, and returns their configuration.</summary>
     public ClusterConfiguration Promise(Propose propose)
     {
         Invariant.That(Knows(propose), propose.Epoch, propose.Members);
-        _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : EarlierFor(propose);
+        var namesNewestVotes = propose.Votes == 0 || propose.Votes == _next?.Hash;
+        _promised = namesNewestVotes ? (_next ?? _inForce) : EarlierFor(propose);
         Invariant.That(_promised.Value.Members.Contains(propose.Members), _promised.Value.Members, propose.Members);
         return _promised.Value.Configuration;
     }
@@ -118,6 +131,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     private Choice EarlierFor(Propose propose) =>
         _passed is { } passed && passed.Hash == propose.Votes ? passed : _inForce;
 
+    /// <summary>One set of votes: a configuration that has them, and the hash by which proposals name them.</summary>
     private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash)
     {
         public NodeSet Members => Configuration.MemberNodes;

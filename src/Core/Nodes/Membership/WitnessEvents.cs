@@ -3,9 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The view needs the vote of a witness. Raised on every member, for its <see cref="ViewInstalled"/>.
+/// Asks the witness client to obtain the vote of the witness (an arbiter or quorum disk), which the view needs for
+/// quorum. Raised by quorum on every member, after the view's <see cref="ViewInstalled"/>.
 /// </summary>
-/// <param name="Identities">The enrolled stores that must vote, oldest first.</param>
+/// <param name="Identities">The identities of the enrolled witness stores that must vote, oldest first.</param>
 /// <param name="Known">
 /// The newest view in which one of the members has caught up with the log; not older than the enrolment of the stores.
 /// </param>
@@ -15,17 +16,23 @@ internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, 
     /// <summary>The electorates in force, which know where those stores are.</summary>
     public IReadOnlyList<Electorate> InForce { get; init; } = [];
 
-    /// <summary>The view has quorum without the vote; see <see cref="ViewQuorum.ClaimForRecord"/>.</summary>
+    /// <summary>
+    /// Whether the view has quorum without the vote, which only needs recording; see
+    /// <see cref="ViewQuorum.ClaimForRecord"/>.
+    /// </summary>
     public bool IsForRecord { get; init; }
 }
 
-/// <summary>Sent by the layer above, in a cluster with a witness: how much the services of this node weigh.</summary>
+/// <summary>
+/// Reports the total weight of the services on this node, by which a witness can prefer one side. Raised by the layer
+/// above, in a cluster with a witness.
+/// </summary>
 internal sealed record ServicesWeighed(long Weight) : Event
 {
     public const long MaxWeight = (1L << 49) - 1;
 }
 
-/// <summary>That store has given its vote to the present view. Raised once on every member.</summary>
+/// <summary>The witness store with this identity has voted for the view. Raised once on every member.</summary>
 internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
 
 /// <summary>
@@ -34,9 +41,9 @@ internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
 /// </summary>
 internal sealed record VoteMissed(ViewId View) : Event;
 
-/// <summary>The witness store that the cluster could enrol has changed.</summary>
-/// <param name="Identity">Zero while this node reaches none.</param>
-/// <param name="IsDegraded">It reaches enough quorum disks for a vote, but not all.</param>
+/// <summary>Reports which witness store this node now reaches, so that the cluster can enrol it.</summary>
+/// <param name="Identity">The store's identity; zero while this node reaches none.</param>
+/// <param name="IsDegraded">True if this node reaches enough quorum disks for a vote, but not all.</param>
 /// <param name="Address">See <see cref="Electorate.Address"/>.</param>
 internal sealed record WitnessSeen(ulong Identity, bool IsDegraded = false, string Address = "") : Event;
 

@@ -6,12 +6,12 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Decides whether a partition may act for the cluster (paper 4.2.4 and 4.4.3). Quorum lets it fence, and manage the
 /// resources that no lost node may be running. To commit and to grant locks it must also hold the authority, which
-/// means that no rival partition can act. Both halves of a split pair have quorum, so a half holds the authority only
-/// once its peer is known to be off. Any other view holds it whenever it has quorum. A component passes each event to
-/// this class first.
+/// means that no rival partition can act. Both halves of a split two-node cluster (a pair) have quorum, so a half holds
+/// the authority only once its peer is known to be off. Any other view holds it whenever it has quorum.
 /// </summary>
 /// <remarks>
-/// Each component has its own instance, so that its actions wait for the write that records the fencing.
+/// Each component that needs the answer has its own instance, and passes each event to <see cref="Handle"/> first. That
+/// way the component's actions wait for the write that records the fencing.
 /// </remarks>
 internal sealed class Authority(ClusterConfiguration votes)
 {
@@ -35,14 +35,14 @@ internal sealed class Authority(ClusterConfiguration votes)
     /// <summary>Whether this node is leaving. A component that commits sets this on <see cref="LeaveBegun"/>.</summary>
     public bool IsLeaving { get; set; }
 
-    /// <summary>The view has quorum, and no other one can act.</summary>
+    /// <summary>Whether the view holds the authority: it has quorum, and no other view can act.</summary>
     public bool IsHeld => _decided is { Quorate: true, View.Nodes: var members }
         && (ExcludesRivals || (members | _gone).Contains(votes.MemberNodes));
 
-    /// <summary>The view has quorum, and so may the other half of its pair.</summary>
+    /// <summary>Whether the view has quorum, but the other half of its pair may have it too.</summary>
     public bool IsContested => _decided is { Quorate: true } && !IsHeld;
 
-    /// <summary>The view is judged by a rule under which no disjoint one has quorum too.</summary>
+    /// <summary>Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time.</summary>
     public bool ExcludesRivals => _decided is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
 
     /// <summary>Whether the coordinator of that view may fence.</summary>

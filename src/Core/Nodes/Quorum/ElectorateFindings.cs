@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>Explains where quorum differs from what the cluster file would suggest.</summary>
+/// <summary>
+/// Produces the status warnings of <see cref="NodeQuorum"/> for cases in which the stored electorates (the voters and
+/// quorum rules) decide differently from what the cluster file would suggest.
+/// </summary>
 internal static class ElectorateFindings
 {
     private const string Remedy = "start the absent nodes, or go on without them by 'ocf cluster recover'";
@@ -58,15 +61,31 @@ internal static class ElectorateFindings
         if (isQuorate && view.Level < FeatureLevel.Electorates && Electorate.IsUsedBy(cluster))
             return [LevelTooLow.Of($"{FeatureLevel.Electorates}")];
         if (quorum is null) return [];
-        if (isQuorate && quorum is { InForce: [{ HandedOverIn: not 0 }], Target: not null, ReachableTarget: null })
-            return [ByHandover.Of()];
-        if (isQuorate) return quorum is { Target: not null, ReachableTarget: null } ? [EarlierRules.Of()] : [];
+        return isQuorate ? ExplainQuorum(quorum) : ExplainMissingQuorum(view, quorum, cluster);
+    }
 
+    /// <summary>Warns if the members have quorum now, but would lack it under the configured rules.</summary>
+    private static IEnumerable<Finding> ExplainQuorum(ViewQuorum quorum)
+    {
+        var wouldLoseUnderTarget = quorum is { Target: not null, ReachableTarget: null };
+        if (!wouldLoseUnderTarget) return [];
+        if (quorum.InForce is [{ HandedOverIn: not 0 }]) return [ByHandover.Of()];
+        return [EarlierRules.Of()];
+    }
+
+    /// <summary>Names the rule that denies quorum, in the first electorate under which the view loses.</summary>
+    private static IEnumerable<Finding> ExplainMissingQuorum(View view, ViewQuorum quorum, ClusterConfiguration cluster)
+    {
         var lost = quorum.InForce.FirstOrDefault(each => each.Decide(view.Nodes, cluster).IsLost);
-        return lost?.Decide(view.Nodes, cluster).Rule switch
+        if (lost is null) return [];
+        var rule = lost.Decide(view.Nodes, cluster).Rule;
+
+        // Weighing gives 1 for a majority, 0 for a tie, and -1 for a minority.
+        var isDueToHandover =
+            lost.HandedOverIn != 0 && (lost.Witness == WitnessScope.All || lost.Weigh(view.Nodes) == 0);
+        if (isDueToHandover) return [HandedOver.Of(Names(lost.TieBreaker.IsEmpty ? lost.Voters : lost.TieBreaker))];
+        return rule switch
         {
-            not null when lost.HandedOverIn != 0 && (lost.Witness == WitnessScope.All || lost.Weigh(view.Nodes) == 0) =>
-                [HandedOver.Of(Names(lost.TieBreaker.IsEmpty ? lost.Voters : lost.TieBreaker))],
             DecidingRule.AutoTieBreaker => [TieLost.Of(Names(lost.TieBreaker))],
             DecidingRule.PlugIn => [TieLostByPlugIn.Of(lost.PlugIn)],
             DecidingRule.Witness => [NoWitness.Of()],

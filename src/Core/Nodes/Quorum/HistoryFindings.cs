@@ -7,9 +7,10 @@ namespace Ocf.Nodes;
 /// Produces the warnings that tell the operator what remains to be done after a recovery, a restore, or the loss of
 /// disks.
 /// </summary>
-/// <param name="OnlyJoins">All members are new, and may not found a cluster.</param>
+/// <param name="Decided">The last quorum decision; null before the first.</param>
+/// <param name="OnlyJoins">True if all members have new disks, and must not found a cluster.</param>
 /// <param name="MayHaveLostWrites">
-/// True if the view's newcomers could commit by themselves on their former disks.
+/// True if the members with new disks had enough votes to commit by themselves before they lost their data.
 /// </param>
 internal readonly record struct HistoryFindings(
     Started Started, ClusterConfiguration Cluster, QuorumDecided? Decided, RivalsChanged Rivals, bool OnlyJoins,
@@ -63,26 +64,25 @@ internal readonly record struct HistoryFindings(
         "recovery-awaits-nodes", "has no quorum without {nodes}; {remedy}",
         "start them, or go on without them by 'ocf cluster recover'");
 
-    /// <summary>Returns the findings about the history, or the given ones where the history explains nothing.</summary>
-    /// <param name="others">The fallback findings.</param>
+    /// <summary>
+    /// Returns the findings about the history, or <paramref name="others"/> where the history explains nothing.
+    /// </summary>
     public IEnumerable<Finding> Or(IEnumerable<Finding> others)
     {
         if (Started.IsRemoved) return [Removed.Of()];
         if (Started.Generation?.Role == GenerationRole.StoodDown) return [GivenUp.Of()];
         if (!Started.YieldsTo.IsEmpty) return [Yielded.Of(Names(Started.YieldsTo))];
-        return Decided switch
-        {
-            null => others,
-            { Quorate: true } => [.. WithQuorum(Decided.View), .. Started.Generation is null ? others : []],
-            _ => WithoutQuorum(Decided.View) is { } why ? [why] : others,
-        };
+        if (Decided is null) return others;
+        if (Decided.Quorate) return [.. WithQuorum(Decided.View), .. Started.Generation is null ? others : []];
+        return WithoutQuorum(Decided.View) is { } why ? [why] : others;
     }
 
     private IEnumerable<Finding> WithQuorum(View view)
     {
         if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(Names(Rivals.Serving));
         if (MayHaveLostWrites) yield return ChangesLost.Of(Names(view.Newcomers));
-        foreach (var node in Started.Generation is { } generation ? view.Nodes - generation.Founders : NodeSet.Empty)
+        if (Started.Generation is not { } generation) yield break;
+        foreach (var node in view.Nodes - generation.Founders)
             if (Cluster.Nodes[node.Index] is { Votes: 0, Name: var name })
                 yield return WithoutVote.About(name);
     }
@@ -96,7 +96,9 @@ internal readonly record struct HistoryFindings(
                 : "start all nodes; or stop these, and delete their data directories and the file *.revision beside "
                     + "each cluster file");
         if (!view.WentBack.IsEmpty) return RolledBack.Of(Names(view.WentBack));
-        var awaited = (view.Newcomers == view.Nodes ? Cluster.MemberNodes : view.Required) - view.Nodes;
+        var areAllNew = view.Newcomers == view.Nodes;
+        var required = areAllNew ? Cluster.MemberNodes : view.Required;
+        var awaited = required - view.Nodes;
         return Started.Generation is null || awaited.IsEmpty ? null : AwaitsSurvivors.Of(Names(awaited));
     }
 

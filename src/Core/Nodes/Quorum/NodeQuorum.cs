@@ -17,8 +17,8 @@ namespace Ocf.Nodes;
 /// which have been seen since.
 /// <para>
 /// This folder decides whether a partition may act. <c>NodeQuorum</c> judges each view, by its electorates or by an
-/// <c>IQuorumRule</c> such as <c>MajorityRule</c>. <c>Standings</c> holds what fencing has proved of the absent nodes,
-/// and <c>Authority</c> says what the partition may do. <c>QuorumForecast</c> predicts quorum after a loss.
+/// <c>IQuorumRule</c> such as <c>MajorityRule</c>. <see cref="Standings"/> holds what fencing has proved of the absent
+/// nodes, and <c>Authority</c> says what the partition may do. <c>QuorumForecast</c> predicts quorum after a loss.
 /// </para>
 /// </remarks>
 public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
@@ -59,12 +59,20 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     private NodeSet _configured;
     private IQuorumRule _rule;
     private bool _waitForAll;
+
+    // The newest view for which a member has announced that its wait-for-all has ended.
     private ViewId _allSeenIn;
     private QuorumDecided? _decided;
     private Started? _started;
     private RivalsChanged _rivals = RivalsChanged.None;
+
+    // The last state raised with ServiceChanged.
     private ServiceState? _service;
+
+    // Whether the last writes may have been only on disks that were replaced. Used for a warning.
     private bool _mayHaveLostWrites;
+
+    // Null if the component was created with the public constructor alone.
     private ComponentContext? _node;
 
     public NodeQuorum(NodeSet configured, IQuorumRule rule, bool waitForAll)
@@ -97,23 +105,30 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// </summary>
     private bool LacksHistory => HasRivalHistory || (!IsQuorate && OnlyJoins);
 
-    /// <summary>Nodes with another history keep this one from quorum, so it is not enough to start them.</summary>
+    /// <summary>
+    /// Whether nodes with another history keep this one from quorum, so that starting absent nodes does not help.
+    /// </summary>
     internal bool HasRivalHistory => HasStoodDown || (!IsQuorate && _rivals.BarsQuorum);
 
     public IEnumerable<string> Warnings => this.Texts();
 
-    IEnumerable<Finding> IInspected.Findings => _node is null || _started is null
-        ? Waits
-        : new HistoryFindings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites)
-            .Or(Waits)
-            .Concat(_decided is null || LacksHistory
-                ? []
-                : ElectorateFindings.Of(_decided, Quorum, _node.Configuration));
+    IEnumerable<Finding> IInspected.Findings
+    {
+        get
+        {
+            if (_node is null || _started is null) return Waits;
+            var history =
+                new HistoryFindings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites);
+            var findings = history.Or(Waits);
+            if (_decided is null || LacksHistory) return findings;
+            return findings.Concat(ElectorateFindings.Of(_decided, Quorum, _node.Configuration));
+        }
+    }
 
     /// <summary>
     /// Whether all members are new and must not found a cluster. False for a view that has just founded one, which
     /// still lists its members as new and may itself commit the property that forbids founding
-    /// (founders-that-forbid-another-founding-keep-their-quorum).
+    /// (scenario founders-that-forbid-another-founding-keep-their-quorum).
     /// </summary>
     private bool OnlyJoins
     {
@@ -147,19 +162,25 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         }
     }
 
-    /// <summary>The majority, with a plug-in's rule for exact ties.</summary>
+    /// <summary>Creates a quorum kind that uses the majority, with a plug-in's rule for exact ties.</summary>
     /// <param name="name">At most 64 bytes. A rule that decides differently needs another name.</param>
     public static ComponentKind With(string name, ITieBreaker tieBreaker) => Majority with
     {
         Name = name,
         TieBreaker = tieBreaker,
-        Refuses = cluster =>
-            Encoding.UTF8.GetByteCount(name) is 0 or > Electorate.MaxNameBytes
-                ? $"its name must have 1 to {Electorate.MaxNameBytes} bytes"
-            : cluster.Nodes.Any(node => node.Zone != "") ? "with zones, a tie can have more than two sides"
-            : cluster.Quorum.Device?.Algorithm == DeviceAlgorithm.Lms ? "the algorithm 'lms' leaves it no tie to decide"
-            : Majority.Refuses(cluster),
+        Refuses = cluster => CheckTieBreaker(name, cluster),
     };
+
+    /// <summary>Returns why a tie-breaker plug-in cannot run this configuration, or null if it can.</summary>
+    private static string? CheckTieBreaker(string name, ClusterConfiguration cluster)
+    {
+        if (Encoding.UTF8.GetByteCount(name) is 0 or > Electorate.MaxNameBytes)
+            return $"its name must have 1 to {Electorate.MaxNameBytes} bytes";
+        if (cluster.Nodes.Any(node => node.Zone != "")) return "with zones, a tie can have more than two sides";
+        if (cluster.Quorum.Device?.Algorithm == DeviceAlgorithm.Lms)
+            return "the algorithm 'lms' leaves it no tie to decide";
+        return Majority.Refuses(cluster);
+    }
 
     public void Step(in Input input, Effects effects)
     {
@@ -294,6 +315,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         IsWaiting = _waitForAll && (IsWaiting || (View is null && options.WaitForAll));
     }
 
+    /// <summary>Evaluates a new view's electorates, and prepares the request for any witness vote it needs.</summary>
     private void Judge(View view)
     {
         Quorum = _node is null ? null : ViewQuorum.Of(view, _node.Configuration);
@@ -303,8 +325,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
         _unsentClaim ??= Quorum?.ClaimForRecord;
 
-        // A node that has had quorum until now has every write. Otherwise only the lost disks may have had the last
-        // ones.
+        // A node that has had quorum until now has every write. Otherwise, if the members with new disks are a quorum
+        // by themselves, the last writes may have been only on their lost disks.
         _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && view.Newcomers != view.Nodes
             && (Quorum is null
                 ? _rule.IsQuorate(view.Newcomers)
@@ -315,33 +337,42 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
             _mayHaveLostWrites = false;
     }
 
+    /// <summary>
+    /// Decides whether the view has quorum now, ends wait-for-all if possible, and raises whatever has changed.
+    /// </summary>
     private void Decide(Effects effects)
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes), _configured, View.Nodes);
-        var mayWin = (Ruling is { } ruling ? !ruling.IsLost && !Voters(View).IsEmpty : _rule.IsQuorate(Voters(View)))
-            && View.Nodes.Contains(View.Required) && !HasStoodDown && !OnlyJoins;
 
-        // Quorums of unrelated histories need not overlap. The side that has one keeps it, and starts nothing.
+        // First find whether the view has quorum, provided that it gets the witness votes that it needs.
+        var hasEnoughVoters = Ruling is { } ruling
+            ? !ruling.IsLost && !Voters(View).IsEmpty
+            : _rule.IsQuorate(Voters(View));
+        var mayWin = hasEnoughVoters && View.Nodes.Contains(View.Required) && !HasStoodDown && !OnlyJoins;
+
+        // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
+        // already has quorum keeps it, but starts nothing.
         var isContending = mayWin && _rivals.BarsQuorum && _decided?.IsLost != false;
         mayWin &= !isContending;
         var hasVotes = mayWin && _missingVotes.Count == 0;
         if (hasVotes && PairRules.StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
-        // Members without enough votes may believe a node to be off that has worked since.
+        // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
+        // worked since.
         if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | Gone).Contains(_configured))) IsWaiting = false;
         var witness = _node?.Configuration.Quorum.Witness;
         var isPending = _wait.Continues(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
         Raise(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
-        var service = IsQuorate || isPending ? ServiceState.Serving
-            : isContending && !MustWait(View) ? ServiceState.Contending
-            : ServiceState.Idle;
+        var service = ServiceState.Idle;
+        if (IsQuorate || isPending) service = ServiceState.Serving;
+        else if (isContending && !MustWait(View)) service = ServiceState.Contending;
         if (service != _service)
         {
             _service = service;
             effects.Raise(new ServiceChanged(service));
         }
 
-        // A vote that this view could not use would only bar the other side.
+        // Request the witness's vote only if this view can use it, because the grant bars the other side.
         if (_unsentClaim is null || !mayWin || MustWait(View)) return;
         effects.Raise(_unsentClaim);
         _unsentClaim = null;
@@ -374,6 +405,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         return mayFound || view.Nodes == _configured ? view.Nodes : remembering;
     }
 
+    /// <summary>Tells the members that this node has finished wait-for-all, which ends their wait too.</summary>
     private void Announce(Effects effects)
     {
         Invariant.That(View is not null);

@@ -14,7 +14,7 @@ public sealed record QuorumDecided(View View, bool Quorate) : Event
     /// </summary>
     internal bool IsPending { get; init; }
 
-    /// <summary>The view has no quorum, and is not about to get it.</summary>
+    /// <summary>Whether the view has no quorum, and is not about to get it.</summary>
     internal bool IsLost => !Quorate && !IsPending;
 
     /// <summary>See <see cref="View.WithRemotes"/>.</summary>
@@ -25,10 +25,10 @@ public sealed record QuorumDecided(View View, bool Quorate) : Event
 /// Sent by fencing for every view: these nodes are confirmed off (or left cleanly) and were not seen since. "If one
 /// side fully fenced the other, it can be sure that only itself has quorum" (paper 4.4.3).
 /// </summary>
-/// <param name="Fenced">Those that did not leave by themselves.</param>
+/// <param name="Fenced">The nodes in <paramref name="Nodes"/> that were fenced, instead of leaving cleanly.</param>
 public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
 {
-    /// <summary>Null from the fencing component of a plug-in.</summary>
+    /// <summary>The view for which the report holds. Null if it comes from a plug-in's fencing component.</summary>
     internal ViewId? View { get; init; }
 
     /// <summary>The nodes in <see cref="Nodes"/> that have detached: see <see cref="Standings.Ended"/>.</summary>

@@ -7,8 +7,11 @@ namespace Ocf.Nodes;
 /// Predicts whether some members would keep quorum without the others (paper 4.2.4). The default value uses the cluster
 /// file, and assumes that its witness works.
 /// </summary>
-/// <param name="Rules">The electorates of the view, if it has any.</param>
-/// <param name="Claimants">See <see cref="WitnessReached"/>; null on a member that has not asked.</param>
+/// <param name="Rules">The electorates of the view; null if it has none.</param>
+/// <param name="Claimants">
+/// The members that reach the witness, and so could ask for its vote (<see cref="WitnessReached"/>). Null if that is
+/// not known here, in which case every member is assumed to reach it.
+/// </param>
 internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claimants)
 {
     /// <summary>
@@ -21,10 +24,13 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
         var staying = now.MemberNodes & next.MemberNodes;
         var members = staying & present;
         var last = rules?.InForce[^1] ?? Electorate.PlainOf(next);
-        return members != staying && (last.Decide(members, now).IsLost
-            || Electorate.Of(next, members).Succeeding(last, members).Decide(members, next).IsLost);
+        if (members == staying) return false;
+        if (last.Decide(members, now).IsLost) return true;
+        var successor = Electorate.Of(next, members).Succeeding(last, members);
+        return successor.Decide(members, next).IsLost;
     }
 
+    /// <summary>Whether a view of just these nodes would have quorum, if necessary with the witness's vote.</summary>
     public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
     {
         if (Rules is null && PairRules.HalfHasQuorum(cluster)) return nodes.Overlaps(cluster.MemberNodes);
@@ -32,7 +38,8 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
         // Without electorates, judge by the cluster file. Any nonzero identity makes its witness count as enrolled.
         var ruling = Rules?.Foresee(nodes)
             ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
-        return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);
+        if (ruling.Outcome == QuorumOutcome.Won) return true;
+        return !ruling.IsLost && Claimants?.Overlaps(nodes) != false;
     }
 
     /// <summary>

@@ -37,7 +37,10 @@ internal sealed class KnownStandings
 
     public Standings Current => AreReported ? _report : _carriedOver;
 
-    /// <summary>False between a new view and the report of fencing on it, which comes in the same instant.</summary>
+    /// <summary>
+    /// Whether fencing has reported on the current view. False only between a new view and that report, which follows
+    /// in the same instant.
+    /// </summary>
     public bool AreReported => _report.View == _view?.Id;
 
     /// <summary>Updates the standings for a view. Callers may pass the same view more than once.</summary>

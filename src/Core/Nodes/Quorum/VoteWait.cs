@@ -31,6 +31,7 @@ internal sealed class VoteWait
         return _since is not null;
     }
 
+    /// <summary>Ends the wait if it has timed out, or if the vote for the current view was missed.</summary>
     public void Handle(Event @event, ViewId? view)
     {
         if (@event is VoteOverdue overdue && overdue.Since == _since) _since = null;
@@ -38,4 +39,5 @@ internal sealed class VoteWait
     }
 }
 
+/// <summary>The timer that ends the wait for the witness's vote that began in the given view.</summary>
 internal sealed record VoteOverdue(ViewId Since) : Alarm;

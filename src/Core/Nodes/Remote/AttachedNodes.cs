@@ -22,6 +22,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
     private readonly RemoteReach _reach = new(configuration);
     private readonly RivalAttachments _rivals = new(configuration);
+
+    // The last request raised for membership.
     private RemotesWanted _reported = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _connectivity;
     private QuorumDecided? _decided;
@@ -32,6 +34,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     // When the view's remote nodes must have accepted it; null until Attach has been sent.
     private Instant? _deadline;
+
+    // The earliest time at which this node may request another view.
     private Instant _mayAskAt;
 
     public void Step(in Input input, Effects effects)
@@ -118,6 +122,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             effects.Send(view.Remotes + self, new Attach(view));
     }
 
+    /// <summary>Resends <c>Attach</c> to the remote nodes whose heartbeats still report an older view.</summary>
     private void Repeat(View view, AttachDue due, Effects effects)
     {
         Invariant.That(view.Coordinator == self && _deadline is not null);
@@ -142,14 +147,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         _refusals.Expire(now);
         var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (headed is not null) Judge(now, connectivity, headed, effects);
-        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
-        if (_decided?.View is { } own)
-            nodes -= connectivity.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
-        if (headed is not null) nodes -= _rivals.FindTaken(nodes, connectivity, headed);
-        foreach (var node in nodes)
-            if (connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node)
-                || IsGivenUp(node, connectivity))
-                nodes -= node;
+        var nodes = FindAttachableNodes(connectivity, headed);
         var wanted =
             _reported with { Nodes = nodes, Yielding = _reach.FindYielding(now, connectivity, headed, effects) };
         var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
@@ -157,7 +155,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         var outdated = isOutdated ? headed : FindViewWithLostRemote(connectivity);
         if (outdated is not null && outdated.Id != _reported.Outdated && now >= _mayAskAt)
         {
-            // The next view may be proposed by a member with other contacts, and be outdated at once.
+            // Request at most one view per heartbeat. The next view may be proposed by a member with other contacts,
+            // and be outdated at once.
             _mayAskAt = now + configuration.Timing.Heartbeat;
             effects.After(configuration.Timing.Heartbeat, LookDue.Instance);
             wanted = wanted with { Outdated = outdated.Id };
@@ -172,9 +171,30 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     }
 
     /// <summary>
+    /// Returns the remote nodes that the next view should list. <paramref name="headed"/> is the view with quorum that
+    /// this node coordinates, or null.
+    /// </summary>
+    private NodeSet FindAttachableNodes(Connectivity connectivity, View? headed)
+    {
+        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
+
+        // Add no remote node that some node of the view does not have in its configuration yet.
+        if (_decided?.View is { } own)
+            nodes -= connectivity.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
+        if (headed is not null) nodes -= _rivals.FindTaken(nodes, connectivity, headed);
+        foreach (var node in nodes)
+        {
+            var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node);
+            if (isOldIncarnation || IsGivenUp(node, connectivity)) nodes -= node;
+        }
+
+        return nodes;
+    }
+
+    /// <summary>
     /// Returns the current view if it has no quorum, this node coordinates it, and one of its remote nodes is
     /// unreachable. Half of a pair lists remote nodes before it has quorum. One that is gone must leave that view too,
-    /// or it could never count as off (a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
+    /// or it could never count as off (scenario a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
     /// </summary>
     private View? FindViewWithLostRemote(Connectivity connectivity) =>
         _decided is { Quorate: false, View: var view } && view.Coordinator == self
@@ -192,8 +212,10 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         foreach (var node in view.Remotes)
         {
             var heartbeat = connectivity.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
-            if (!connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node)
-                || heartbeat.Beacon == (view.Id.Packed | ViewId.Spent) || _rivals.HasOvertaken(heartbeat, view))
+            var hasLostContact =
+                !connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node);
+            var asksForNewView = heartbeat.Beacon == (view.Id.Packed | ViewId.Spent);
+            if (hasLostContact || asksForNewView || _rivals.HasOvertaken(heartbeat, view))
             {
                 _isSpent = true;
             }
@@ -213,7 +235,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// <summary>
     /// Whether a remote node keeps missing the deadline and reports a slow disk. It stays out while that lasts, because
     /// each view that lists it cancels its fencing and blocks all plans until the deadline
-    /// (a-remote-node-with-a-slow-disk-holds-up-no-start).
+    /// (scenario a-remote-node-with-a-slow-disk-holds-up-no-start).
     /// </summary>
     private bool IsGivenUp(NodeId node, Connectivity connectivity) =>
         _misses[node.Index] >= MissesToGiveUp && connectivity.SlowDisks.Contains(node);

@@ -32,6 +32,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     // Whether this node needs a new view, which its heartbeats then report.
     private bool _isSpent;
+
+    // Whether the timer is running after which this node gives up its view and its quorum.
     private bool _isOver;
 
     public static ComponentKind Kind { get; } = new("attachment", "coordinator", Family: 29)
@@ -63,8 +65,14 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     public IEnumerable<string> Warnings => this.Texts();
 
-    IEnumerable<Finding> IInspected.Findings =>
-        _started is { IsRemoved: true } ? [HistoryFindings.Removed.Of()] : View is null ? [NotAttached.Of()] : [];
+    IEnumerable<Finding> IInspected.Findings
+    {
+        get
+        {
+            if (_started is { IsRemoved: true }) return [HistoryFindings.Removed.Of()];
+            return View is null ? [NotAttached.Of()] : [];
+        }
+    }
 
     /// <summary>The last view that this node accepted; none before the first.</summary>
     private ViewId Last { get; set; }
@@ -115,7 +123,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 break;
         }
 
-        Invariant.That(View is null || View.Id == Last && View.Remotes.Contains(self));
+        Invariant.That(View is null || (View.Id == Last && View.Remotes.Contains(self)));
     }
 
     private void OnConnectivityChanged(ConnectivityChanged changed, Effects effects)
@@ -127,6 +135,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private void OnReconfigured(Reconfigured changed, Effects effects)
     {
         configuration = changed.Next;
+
+        // Below that protocol level, every configuration change needs a new view.
         Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
     }
 
@@ -159,12 +169,18 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         effects.Raise(new QuorumDecided(alone, Quorate: false));
     }
 
-    private bool IsForThisIncarnation(NodeId from, View view) =>
-        from == view.Coordinator && configuration.MemberNodes.Contains(view.Nodes)
-        && !_dismissed.Overlaps(view.Nodes | view.Remotes)
-        && configuration.RemoteNodes.Contains(view.Remotes) && view.Remotes.Contains(self)
-        && view.LastLifeOf(self) == _started?.Incarnation && _started.Speaks.Contains(view.Level)
-        && view.Level >= FeatureLevel.RemoteNodes && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
+    /// <summary>Whether this node may accept a view that the given node has sent with <see cref="Attach"/>.</summary>
+    private bool IsForThisIncarnation(NodeId from, View view)
+    {
+        if (from != view.Coordinator) return false;
+        var hasOnlyKnownNodes = configuration.MemberNodes.Contains(view.Nodes)
+            && !_dismissed.Overlaps(view.Nodes | view.Remotes)
+            && configuration.RemoteNodes.Contains(view.Remotes);
+        if (!hasOnlyKnownNodes || !view.Remotes.Contains(self)) return false;
+        if (_started is null || view.LastLifeOf(self) != _started.Incarnation) return false;
+        var isLevelSupported = _started.Speaks.Contains(view.Level) && view.Level >= FeatureLevel.RemoteNodes;
+        return isLevelSupported && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
+    }
 
     private void OnAttach(View view, Effects effects)
     {
@@ -199,6 +215,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         effects.After(Timeout, new DetachedTooLong(view.Id));
     }
 
+    /// <summary>Makes the heartbeats announce the last accepted view, and whether a new one is needed.</summary>
     private void Report(bool isSpent, Effects effects)
     {
         Invariant.That(Last != ViewId.None && (isSpent || View?.Id == Last));

@@ -7,7 +7,7 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// Sent as a datagram, like <see cref="Install"/>. In a stream it would wait behind a message that is too large for the
-/// link (a-coordinator-that-loses-large-packets-keeps-its-remote-node).
+/// link (scenario a-coordinator-that-loses-large-packets-keeps-its-remote-node).
 /// </remarks>
 [Wire(29, 0), Since(2)]
 public sealed partial record Attach(View View) : Message

@@ -6,17 +6,18 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Decides whether another member would be a better coordinator for the remote nodes (paper 4.2.3). A remote node that
 /// is in contact with a majority of the members is healthy, and must not be fenced because of the coordinator's bad
-/// link (a-coordinator-that-loses-a-remote-node-hands-over).
+/// link (scenario a-coordinator-that-loses-a-remote-node-hands-over).
 /// </summary>
 internal sealed class RemoteReach(ClusterConfiguration configuration)
 {
     /// <summary>
     /// The minimum time between two handovers by one node, in tokens. A node cannot know whom a remote node hears if it
     /// does not hear that node, so members could hand over to each other in a cycle
-    /// (hand-overs-for-deaf-remote-nodes-come-to-an-end).
+    /// (scenario hand-overs-for-deaf-remote-nodes-come-to-an-end).
     /// </summary>
     private const int TokensBetween = 60;
 
+    // Since when a better coordinator has existed (null while none does), and when the next handover may begin.
     private Instant? _lacksSince;
     private Instant _mayYieldAt;
 
@@ -32,7 +33,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     {
         Invariant.That(headed is null || headed.Coordinator == connectivity.Self);
         var better = headed is null ? NodeSet.Empty : FindBetter(connectivity, headed);
-        if (better.IsEmpty || headed is null)
+        if (headed is null || better.IsEmpty)
         {
             _lacksSince = null;
             return NodeSet.Empty;
@@ -44,12 +45,16 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         _lacksSince ??= now;
         if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _mayYieldAt = now + new TimeSpan(TokensBetween * configuration.Timing.Token.Ticks);
-        Invariant.That(
-            headed.Nodes.Contains(better) && !better.Contains(connectivity.Self)); // Else it would lead again.
+
+        // If this node were among the better members, it would lead again.
+        Invariant.That(headed.Nodes.Contains(better) && !better.Contains(connectivity.Self));
         return headed.Nodes - better;
     }
 
-    /// <summary>The members in contact with all remote nodes that are healthy; none if this node is one.</summary>
+    /// <summary>
+    /// Returns the members that are fit to coordinate and in contact with all healthy remote nodes. Returns none if
+    /// this node is in contact with them all.
+    /// </summary>
     private NodeSet FindBetter(Connectivity connectivity, View headed)
     {
         var members = headed.Nodes & connectivity.Reachable;
@@ -60,11 +65,13 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         var quorum = ViewQuorum.Of(headed, configuration);
         foreach (var remote in configuration.RemoteNodes)
         {
+            // If this node does not hear the remote node, assume that it hears all members.
             var contacts = connectivity.Hears.Contains(remote)
                 ? members & connectivity.Said[remote.Index].Hears
                 : members;
             contacts -= contacts.Where(member => !connectivity.Said[member.Index].Hears.Contains(remote));
-            if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
+            var isHealthy = votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false;
+            if (isHealthy) best &= contacts;
         }
 
         return best.Contains(connectivity.Self)

@@ -4,10 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Decides which half of a split pair a remote node works for (paper 4.2.3). A remote node accepts the newest view, so
-/// two competing halves would attach it alternately, and the winner would fence it for a view that it has not accepted.
-/// It therefore stays where it is until one half has the <see cref="Authority"/>
-/// (a-remote-node-stays-with-one-half-until-the-other-is-fenced).
+/// Decides, for <see cref="AttachedNodes"/>, which half of a split two-node cluster a remote node works for (paper
+/// 4.2.3). A remote node accepts the newest view, so two competing halves would attach it alternately, and the winner
+/// would fence it for a view that it has not accepted. It therefore stays where it is until one half has the
+/// <see cref="Authority"/> (scenario a-remote-node-stays-with-one-half-until-the-other-is-fenced).
 /// </summary>
 internal sealed class RivalAttachments(ClusterConfiguration configuration)
 {
@@ -18,8 +18,9 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     /// <summary>Returns the remote nodes that this half must leave to the other half.</summary>
     public NodeSet FindTaken(NodeSet remotes, Connectivity connectivity, View view)
     {
+        if (!_authority.IsContested) return NodeSet.Empty;
         var taken = NodeSet.Empty;
-        foreach (var node in _authority.IsContested ? remotes : NodeSet.Empty)
+        foreach (var node in remotes)
         {
             var heartbeat = connectivity.Said[node.Index];
             var worksForRival = (heartbeat.Beacon & ViewId.Spent) == 0 && IsWithRival(heartbeat, view);
@@ -40,6 +41,7 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
         !_authority.ExcludesRivals && IsWithRival(heartbeat, view)
             && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
 
+    /// <summary>Whether the heartbeat reports a view that was founded by a node outside the given view.</summary>
     private static bool IsWithRival(Heartbeat heartbeat, View view) =>
         ViewId.FromPacked(heartbeat.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);
 }

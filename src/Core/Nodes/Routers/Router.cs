@@ -14,9 +14,11 @@ internal sealed class Router(string address, Instant heardAt)
 
     private const int AnsweredToReturn = 3;
 
-    // One bit for each ping, the newest lowest.
+    // One bit per ping, set if it was missed. The lowest bit is the newest.
     private uint _missed;
     private int _missedInRow;
+
+    // The last ping, until its reply arrives.
     private (long Id, Instant At)? _asked;
     private TimeSpan? _roundTrip;
 
@@ -29,6 +31,7 @@ internal sealed class Router(string address, Instant heardAt)
     /// <inheritdoc cref="PingReply.Fault"/>
     public string Fault { get; private set; } = "";
 
+    /// <summary>How many pings in a row the router must miss to count as dead.</summary>
     public int MissedToDie { get; set; } = LeastMissedToDie;
 
     private int MissedInRow => Math.Min(_missedInRow, MissedToDie);
@@ -55,16 +58,23 @@ internal sealed class Router(string address, Instant heardAt)
         Count(reply.IsAnswered);
     }
 
+    /// <summary>Describes the router in the same form as a peer. Fields that apply only to nodes are empty.</summary>
     public PeerEvidence EvidenceAt(Instant now) => new(
-        address, Condition, now - heardAt, 100 * MissedInRow / MissedToDie,
-        BitOperations.PopCount(_missed << (32 - BeatHistory.KeptBeats)),
+        address,
+        Condition,
+        Silence: now - heardAt,
+        Suspicion: 100 * MissedInRow / MissedToDie,
+        Missed: BitOperations.PopCount(_missed << (32 - BeatHistory.KeptBeats)), // Shifts the older pings out.
         IsPortClosed: false,
         IsLossy: false,
         IsLossyThere: false,
         IsOneWay: false,
         HasSlowDisk: false,
         HasSlowProcessor: false,
-        IsReached ? _roundTrip : null, LacksCarrier: false, Networks: [], IsRouter: true);
+        RoundTrip: IsReached ? _roundTrip : null,
+        LacksCarrier: false,
+        Networks: [],
+        IsRouter: true);
 
     private void Count(bool isAnswered)
     {

@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// This folder checks whether this node reaches its routers. <c>RouterWatch</c> is the component, and keeps a
-/// <c>Router</c> with the ping results of each.
+/// <see cref="Router"/> with the ping results of each.
 /// </remarks>
 public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IInspected
 {
@@ -105,10 +105,14 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         var addresses = cluster.Properties.Routers;
         var timing = cluster.Timing;
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
+
+        // Keep the state of the routers that stay configured.
         _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
-        // Outlast a long token, so that an outage that it tolerates moves no resources through the routers either.
-        var inToken =
-            timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, MaxPingsInToken);
+
+        // A router counts as dead only after more pings than fit in the token timeout. Otherwise an outage that a long
+        // token tolerates would still move the resources that depend on the routers.
+        var pingsToOutlastToken = (timing.Token.Ticks - 1) / Interval.Ticks + 2;
+        var inToken = timing.DetectsFast ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
         foreach (var router in _routers) router.MissedToDie = Math.Max(Router.LeastMissedToDie, inToken);
         if (!_isArmed && _routers.Length > 0) Ping(now, effects);
     }
@@ -127,8 +131,9 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
         _isArmed = _routers.Length > 0;
         if (_isArmed) effects.After(Interval, new PingsDue());
-        if (_routers.All(router => router.Condition != PeerCondition.Unknown))
-            effects.Raise(new RoutersCounted(_isArmed ? _routers.Count(router => router.IsReached) : null));
+        if (_routers.Any(router => router.Condition == PeerCondition.Unknown)) return;
+        int? reachableCount = _routers.Length > 0 ? _routers.Count(router => router.IsReached) : null;
+        effects.Raise(new RoutersCounted(reachableCount));
     }
 
     private void Report(PeerEvidence evidence, Effects effects)

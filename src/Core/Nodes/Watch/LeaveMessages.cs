@@ -65,8 +65,10 @@ public sealed partial record FinishLeaveStep(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>What the clients of the sender say about a leave of the receiver.</summary>
-/// <param name="IsWatched">Some client wants to be asked.</param>
+/// <summary>
+/// Sent between members: reports how the sender's clients have answered the receiver's intention to leave.
+/// </summary>
+/// <param name="IsWatched">True if some client of the sender wants to be asked.</param>
 /// <param name="Program">The name of a client that vetoes, or else of one that has yet to reply.</param>
 /// <param name="Finished">The number of the step with which all clients are done, or which one has vetoed.</param>
 [Wire(35, 3), Since(FeatureLevel.LeaveWatches)]
@@ -77,7 +79,7 @@ public sealed partial record LeaveWatched(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The present step of the sender, for a member whose clients watch.</summary>
+/// <summary>Reports the current step of the sender's leave to a member whose clients want to be asked.</summary>
 [Wire(35, 4), Since(FeatureLevel.LeaveWatches)]
 public sealed partial record LeaveProgress(ViewId View, LeaveStep Step, ulong Number) : Message
 {
@@ -88,7 +90,7 @@ public sealed partial record LeaveProgress(ViewId View, LeaveStep Step, ulong Nu
 /// <param name="Patience">The timeout within which the command must be carried out.</param>
 public sealed record LeaveProposed(bool MayBeVetoed, TimeSpan Patience) : Event;
 
-/// <summary>The clients have finished with all proposed commands to leave.</summary>
+/// <summary>The clients have answered, or timed out on, all pending <see cref="LeaveProposed"/> commands.</summary>
 /// <param name="Veto">A readable clause with the veto; empty if the node may leave now.</param>
 public sealed record LeaveDecided(string Veto) : Event;
 
@@ -96,5 +98,5 @@ public sealed record LeaveDecided(string Veto) : Event;
 /// <param name="Text">A readable clause whose subject is this node.</param>
 public sealed record LeaveHeldUp(string Text) : Event;
 
-/// <summary>The clients' time for the step with this number has expired.</summary>
+/// <summary>The timer that ends the wait for the clients in the step with this number.</summary>
 public sealed record LeaveStepOverdue(ulong Number) : Alarm;
