@@ -21,12 +21,15 @@ internal sealed class MemberExchange(ManagerView view)
     /// </summary>
     public long Arrivals { get; private set; }
 
+    /// <summary>The other members, or none if the view's protocol level does not support this exchange.</summary>
     private NodeSet Peers =>
         view.Current is { Level: >= FeatureLevel.MemberWarnings } ? view.Members - view.Self : NodeSet.Empty;
 
+    /// <summary>Returns the peers that have sent no report since <see cref="Arrivals"/> had that value.</summary>
     public NodeSet SilentSince(long arrivals) =>
         Peers.Where(node => (_reports.GetValueOrDefault(node.Index)?.Arrival ?? 0) <= arrivals);
 
+    /// <summary>Returns each peer's latest report, if it came after <see cref="Arrivals"/> had that value.</summary>
     public IReadOnlyList<Report> ReportedSince(long arrivals) =>
         (Peers - SilentSince(arrivals)).Select(node => _reports[node.Index]);
 
@@ -38,7 +41,8 @@ internal sealed class MemberExchange(ManagerView view)
     {
         if (_awaited.View != view.Id || now >= _awaited.Until)
             _awaited = (view.Id, NodeSet.Empty, now + view.Configuration.Timing.Token);
-        if ((nodes - _awaited.Nodes) is { IsEmpty: false } unasked) effects.Send(unasked, new WarningsWanted());
+        var unasked = nodes - _awaited.Nodes;
+        if (!unasked.IsEmpty) effects.Send(unasked, new WarningsWanted());
         _awaited.Nodes |= nodes;
     }
 
@@ -60,26 +64,31 @@ internal sealed class MemberExchange(ManagerView view)
     }
 
     /// <summary>Returns the facts that this node reports about itself to a member or a client.</summary>
-    public static MemberFacts FactsOf(Stack stack, View? view) => new(
-        stack.Context.Self,
-        !stack.Of<IFencing>().Pending.IsEmpty
-        || (view?.Coordinator == stack.Context.Self && !stack.Of<IManager>().IsStable),
-        [
-            .. from gauge in ClusterConditions.Gauges
-               let number = gauge.In(stack.StatusOf(gauge.Component)) ?? 0
-               where number != 0
-               select new GaugeValue(gauge.Component, gauge.Key, number),
-        ]);
+    public static MemberFacts FactsOf(Stack stack, View? view)
+    {
+        var self = stack.Context.Self;
+        var isBusy = !stack.Of<IFencing>().Pending.IsEmpty
+            || (view?.Coordinator == self && !stack.Of<IManager>().IsStable);
+        var nonZeroGauges =
+            from gauge in ClusterConditions.Gauges
+            let number = gauge.In(stack.StatusOf(gauge.Component)) ?? 0
+            where number != 0
+            select new GaugeValue(gauge.Component, gauge.Key, number);
+        return new(self, isBusy, [.. nonZeroGauges]);
+    }
 
+    /// <summary>Builds this node's report in the form that the protocol level of the view allows.</summary>
     private Message AnswerFrom(HostFacts host)
     {
         var findings = new NodeFindings(host);
-        return view.Current?.Level >= FeatureLevel.Findings
-            ? new FindingsReport(
+        if (view.Current?.Level >= FeatureLevel.Findings)
+            return new FindingsReport(
                 FactsOf(host.Stack, view.Current), findings.Report(view.Members, FindingsReport.MaxFindings),
-                view.Current.Level >= FeatureLevel.Notices ? [.. findings.Notices.Take(FindingsReport.MaxNotices)] : [])
-            : new WarningsReport(
-                [.. findings.Report(view.Members, WarningsReport.MaxWarnings).Select(ReleasedTexts.ToSentence)]);
+                view.Current.Level >= FeatureLevel.Notices
+                    ? [.. findings.Notices.Take(FindingsReport.MaxNotices)]
+                    : []);
+        return new WarningsReport(
+            [.. findings.Report(view.Members, WarningsReport.MaxWarnings).Select(ReleasedTexts.ToSentence)]);
     }
 
     private void StoreReport(
@@ -90,6 +99,8 @@ internal sealed class MemberExchange(ManagerView view)
         _awaited.Nodes -= from;
     }
 
+    /// <summary>The latest report of one member.</summary>
+    /// <param name="Arrival">The value of <see cref="Arrivals"/> once this report was counted.</param>
     /// <param name="Facts">Null in a view with a node of an earlier release.</param>
     internal sealed record Report(
         long Arrival, IReadOnlyList<Finding> Findings, MemberFacts? Facts, IReadOnlyList<Finding> Notices);

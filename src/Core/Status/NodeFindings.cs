@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// <summary>Collects the findings of one node from its components and its machine.</summary>
 internal sealed class NodeFindings(HostFacts host)
 {
+    // Each kind of finding has a code, a text and a remedy. The Of and About methods fill in its placeholders.
     private static readonly FindingKind AgentMissing = new(
         "agent-missing", "cannot run {agent}", "install the agent on that node, or fix what the text names");
 
@@ -55,6 +56,7 @@ internal sealed class NodeFindings(HostFacts host)
         .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. Concerns,
     ]);
 
+    /// <summary>Peers with another configuration or release, unresolved host names, and refused packets.</summary>
     public IEnumerable<Finding> Mismatches =>
     [
         .. Stack.Of<IConfigurationComparison>().Differences
@@ -63,6 +65,7 @@ internal sealed class NodeFindings(HostFacts host)
         .. host.Machine.Refused.Select(packets => PacketsRefused.Of(packets)),
     ];
 
+    /// <summary>Problems of this machine that should be fixed, but keep nothing from running.</summary>
     public IEnumerable<Finding> Concerns => host.Machine.Findings
         .Concat(host.Machine.Concerns.Select(text => ReleasedTexts.Other.Of(text) with { Form = FindingForm.Clause }));
 
@@ -85,7 +88,7 @@ internal sealed class NodeFindings(HostFacts host)
 
     /// <summary>
     /// Returns findings about members with a bad link, disk or processor. A dead member counts too, because the view
-    /// without it may take long to form (fencing-waits-no-longer-than-a-token-for-a-slow-member).
+    /// without it may take long to form (scenario <c>fencing-waits-no-longer-than-a-token-for-a-slow-member</c>).
     /// </summary>
     public IEnumerable<Finding> AboutPeers(NodeSet members) => Named(
         from watch in Stack.Components.OfType<LivenessWatch>()
@@ -104,8 +107,10 @@ internal sealed class NodeFindings(HostFacts host)
     public IReadOnlyList<Finding> Report(NodeSet members, int most)
     {
         Finding[] all = [.. Own, .. AboutPeers(members)];
-        var ranked = all.Index().GroupBy(each => each.Item.Code).SelectMany(same => same.Take(MaxPerCode).Index())
-            .OrderBy(each => each.Index).Select(each => each.Item);
+        // Number the findings of each code from zero and sort by that rank. Each keeps its position in the full list.
+        var groupsByCode = all.Index().GroupBy(each => each.Item.Code);
+        var withRankInCode = groupsByCode.SelectMany(same => same.Take(MaxPerCode).Index());
+        var ranked = withRankInCode.OrderBy(each => each.Index).Select(each => each.Item);
         var chosen = new SortedDictionary<int, Finding>();
         var room = MaxReport;
 

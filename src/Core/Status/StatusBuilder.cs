@@ -64,7 +64,9 @@ public sealed class StatusBuilder
     /// <summary>Returns the waits in an observer's status, for the simulator's operator.</summary>
     internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. ForObserver(host).FindWaits()];
 
+    /// <summary>Collects the facts besides the status that a client needs to judge health.</summary>
     /// <param name="reports">The reports of the other members.</param>
+    /// <param name="silent">The members whose reports have not arrived in time.</param>
     internal HealthFacts ReadFacts(IReadOnlyList<MemberExchange.Report> reports, NodeSet silent)
     {
         var targets = new ServiceTargets(_cluster);
@@ -77,15 +79,22 @@ public sealed class StatusBuilder
 
         Finding[] further = [.. _findings.AboutPeers(_members), .. reports.SelectMany(each => each.Findings)];
         return new HealthFacts(
-            !_cluster.Properties.FencingEnabled, silent.Select(_cluster.NameOf),
-            [.. further.Select(ReleasedTexts.ToSentence)], [.. targets.List(schedule)],
-            [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))],
-            ReadDatabases(), [.. _findings.Own, .. _findings.UnsupportedCalls, .. further],
-            [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
-            ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
-            [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
-            _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "",
-            [.. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence)]);
+            IsFencingDisabled: !_cluster.Properties.FencingEnabled,
+            Silent: silent.Select(_cluster.NameOf),
+            Warnings: [.. further.Select(ReleasedTexts.ToSentence)],
+            Targets: [.. targets.List(schedule)],
+            Disabled: [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))],
+            Databases: ReadDatabases(),
+            Findings: [.. _findings.Own, .. _findings.UnsupportedCalls, .. further],
+            Members:
+                [MemberExchange.FactsOf(Stack, _view), .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
+            Fenced: ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
+            StorageDevices: [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
+            EndOfMaintenance: _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndOfMaintenance : "",
+            Notices:
+            [
+                .. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence),
+            ]);
     }
 
     internal DatabaseSummary[] ReadDatabases()
@@ -102,10 +111,17 @@ public sealed class StatusBuilder
             (_reported + Self).Contains(node) ? InstanceOn(node, resource).State : ResourceState.Unknown;
     }
 
+    /// <summary>Builds the answer to a request. A request for selected resources gets no obstacles.</summary>
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
         [.. GroupsWith(request.Only).SelectMany(group => Summarize(group, explains: request.Only.Count == 0))],
-        !request.IsDetailed ? null : request.Only.Count == 0 ? Details(request.Explain, now) : Standing());
+        ReadRequestedDetails(request, now));
+
+    private StatusDetails? ReadRequestedDetails(GetStatus request, Instant now)
+    {
+        if (!request.IsDetailed) return null;
+        return request.Only.Count == 0 ? Details(request.Explain, now) : Standing();
+    }
 
     private static StatusBuilder ForObserver(HostFacts host)
     {
@@ -114,9 +130,14 @@ public sealed class StatusBuilder
         return new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
     }
 
-    private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids) => ids.Count == 0 ? _cluster.Groups
-        : ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index).Union(ids.Select(_cluster.FindGroupWith))
-            .Where(index => index >= 0).Order().Select(index => _cluster.Groups[index]);
+    /// <summary>Returns the groups that these ids select, in configuration order. No ids select all groups.</summary>
+    private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids)
+    {
+        if (ids.Count == 0) return _cluster.Groups;
+        var instanceIndexes = ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index);
+        var indexes = instanceIndexes.Union(ids.Select(_cluster.FindGroupWith)).Where(index => index >= 0);
+        return indexes.Order().Select(index => _cluster.Groups[index]);
+    }
 
     private NodeSummary Summarize(NodeId node) => new(
         _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
@@ -128,10 +149,8 @@ public sealed class StatusBuilder
     {
         var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
         var obstacle = explains && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
-        var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", IsUnique: false, options.IsPromotable)
-            : group.Instance is { Owner: var owner }
-                ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", IsUnique: true, group.IsPromotable)
-            : null;
+        var clone = SummarizeClone(group);
+        // A disabled member also disables the members after it, so the enabled ones are a prefix of the group.
         var enabled = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.EnabledMembers(group);
         foreach (var (place, resource) in group.Members.Index())
         {
@@ -151,6 +170,14 @@ public sealed class StatusBuilder
         }
     }
 
+    /// <summary>Describes the anonymous clone, unique clone or bundle of the group; null if it is in none.</summary>
+    private static CloneSummary? SummarizeClone(ResourceGroup group)
+    {
+        if (group.CloneOptions is { } options) return new($"{group.Id}-clone", IsUnique: false, options.IsPromotable);
+        if (group.Instance is not { Owner: var owner }) return null;
+        return new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", IsUnique: true, group.IsPromotable);
+    }
+
     /// <summary>
     /// Returns the state of a resource on a node. This node's own state comes from its executor, so it is known even
     /// without a view, or while a slow disk delays its report.
@@ -168,6 +195,7 @@ public sealed class StatusBuilder
             status.FailedAt);
     }
 
+    /// <summary>Returns the details that identify this node, and give its view and quorum.</summary>
     private StatusDetails Standing() => StatusDetails.Empty with
     {
         Cluster = _cluster.Name, Node = _cluster.NameOf(Self), Version = _host.Machine.Version, View = _view,
@@ -175,6 +203,7 @@ public sealed class StatusBuilder
         HasLeft = _manager is IPlanningManager { HasLeft: true },
     };
 
+    /// <summary>Returns all details, including the placement of one resource or group if it is named.</summary>
     private StatusDetails Details(string explained, Instant now)
     {
         var name = _cluster.NameOf(Self);
@@ -242,6 +271,7 @@ public sealed class StatusBuilder
             ? new StatusValue(value.Name, Math.Max(0, _host.Date - since))
             : value;
 
+    /// <summary>Lists the operators' bans, and the negative location scores of the configuration.</summary>
     private IEnumerable<LocationSummary> Bans()
     {
         foreach (var group in _cluster.Groups)

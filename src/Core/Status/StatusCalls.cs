@@ -17,12 +17,13 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    // Each request is queued with the counts of query rounds and of findings reports at its arrival. Only later ones
-    // may answer it.
+    // Each request is queued with the number of query rounds begun, and of findings reports received, before it
+    // arrived. Only later rounds and reports may answer it. Due is when it is answered even without them.
     private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
 
     public MemberExchange Exchange { get; } = new(view);
 
+    /// <summary>Answers a request at once if it needs no other member, and otherwise queues it.</summary>
     public void OnRequest(Instant now, HostedRequest request, Effects effects)
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
@@ -63,6 +64,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
 
     private TimeSpan TimeoutOf(HostedRequest request)
     {
+        // The only command that arrives here is a switchover without a target.
         if (request is OrderGiven) return GetStatus.InteractiveTimeout;
         if (StatusIn(request) is not { Timeout: var requested }) return PreviewRequest.Timeout;
         if (requested <= TimeSpan.Zero) return view.Configuration.Timing.Token;
@@ -81,14 +83,18 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
             var silent = next.Request is GetHealthFacts ? Exchange.SilentSince(next.Arrivals) : NodeSet.Empty;
             if (!silent.IsEmpty) Exchange.Ask(now, silent, effects);
             var isKnown = HasReportsAfter(next.Round) && silent.IsEmpty;
-            if (!isKnown && view.Current is not null && now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
+            var isWithinLimit = left <= MaxWaiting;
+            var keepsWaiting = !isKnown && view.Current is not null && now < next.Due && isWithinLimit;
+            if (keepsWaiting) _waiting.Enqueue(next);
             else Answer(next.Request, next.Arrivals, now, effects);
         }
 
+        // Begin another round of queries if the newest request still needs one.
         if (_waiting.Count > 0 && !view.IsHead && !snapshot.IsGathering && !HasReportsAfter(_waiting.Last().Round))
             snapshot.OnWanted(effects);
     }
 
+    /// <summary>Returns the status request that a request is or includes; null for any other request.</summary>
     private static GetStatus? StatusIn(HostedRequest request) =>
         (request as GetHealthFacts)?.Status ?? request as GetStatus;
 

@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Judges the claims of a scenario in one run. The world reports every change and every step to it, in order, and asks
-/// for the results at the end. Time may be virtual or real, and never goes backwards.
+/// Judges the claims of a scenario in one run. The world (the simulator or the lab) reports every change and every step
+/// to it, in order, and asks for the results at the end. Time may be virtual or real, and never goes backwards.
 /// </summary>
 public sealed class ClaimJudge
 {
@@ -28,7 +28,7 @@ public sealed class ClaimJudge
     /// </summary>
     public IReadOnlyList<WorkloadHistory> Histories { get; init; } = [];
 
-    /// <summary>Has any claim failed? It stays failed, so the run may end.</summary>
+    /// <summary>Whether any claim has failed. A failure is final, so the run may end.</summary>
     public bool AnyFailed
     {
         get

@@ -9,6 +9,7 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     /// <summary>Whether the claim is not waiting for anything.</summary>
     public abstract bool IsDecided { get; }
 
+    /// <summary>The next time at which the claim must be evaluated even if nothing changes; else null.</summary>
     public abstract TimeSpan? NextDeadline { get; }
 
     /// <summary>Why the verdict rests on less evidence than it suggests; null if it does not.</summary>
@@ -16,12 +17,16 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
 
     protected Claim Claim => claim;
 
+    /// <summary>Evaluates the claim against the current facts.</summary>
     public abstract void Observe(TimeSpan now, IFacts facts);
 
+    /// <summary>Called when the scenario's step with that index begins.</summary>
     public abstract void StepRan(int step, TimeSpan now);
 
+    /// <summary>Called when the scenario's step with that index has finished.</summary>
     public abstract void StepDone(int step, TimeSpan now);
 
+    /// <summary>Returns the result at the end of the run. Called only if the claim has not failed.</summary>
     public abstract ClaimResult Finish(TimeSpan now);
 
     protected void Fail(TimeSpan at, FailureKind kind, string explanation) =>

@@ -69,6 +69,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _delayedEffect.Observe(now, facts);
         if (_openSince is not { } since) return;
         var deadline = since + Claim.Within;
+        // The hold may have been completed since the previous observation, whatever the condition's value is now.
         if (_trueSince is { } trueSince && Fulfilled(trueSince, since, now)) return;
         var holds = Claim.That.Judge(facts);
         _isUnknown = holds is null;

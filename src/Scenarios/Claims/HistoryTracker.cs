@@ -32,6 +32,7 @@ internal sealed class HistoryTracker(Scenario scenario, Claim claim, ClaimJudge 
         var worst = new LinearizabilityChecker(RegisterModel.Kind).Check(history).Worst;
         if (worst is null) return Held(now, $"{answered} of {history.Operations.Count} operations were answered");
         if (worst.Verdict == Verdict.Undecided) return Undecided(now, worst.Explanation);
+        // Date the failure at the completion of the operation that cannot be linearized.
         var at = new TimeSpan((worst.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);
         return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worst.Explanation, Seen: false);
     }

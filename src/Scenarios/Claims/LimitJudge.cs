@@ -33,6 +33,7 @@ public sealed class LimitJudge(Scenario scenario)
     public static long Percentile(ReadOnlySpan<long> sorted, int percentile) =>
         sorted[(int)Rank(sorted.Length, percentile) - 1];
 
+    /// <summary>Returns the position of a percentile among sorted values, rounded up and counted from 1.</summary>
     internal static long Rank(long count, int percentile) => Math.Max((count * percentile + 99) / 100, 1);
 
     /// <summary>Computes the bound's statistic over sorted values.</summary>
@@ -64,6 +65,7 @@ public sealed class LimitJudge(Scenario scenario)
                 measured.Add(seed, more);
     }
 
+    /// <summary>Returns one result for each bound of each limit, from all runs that were added.</summary>
     public IReadOnlyList<LimitResult> Judge()
     {
         var results = new List<LimitResult>();

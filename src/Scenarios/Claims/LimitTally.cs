@@ -34,6 +34,7 @@ public sealed record LimitTally(
         return new(metric, bound, values.Count, below, above, sum, worst, seed);
     }
 
+    /// <summary>Merges two tallies of one bound. If their worst values are equal, the lower seed is kept.</summary>
     public LimitTally Plus(LimitTally other)
     {
         if (Count == 0 || other.Count == 0) return Count == 0 ? other : this;

@@ -12,6 +12,8 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
     private bool _hasReachedDeadline;
     private bool _isClosed;
     private TimeSpan _lastObserved;
+
+    // The condition's values when this world last could not evaluate it; null if it always could.
     private string? _unknown;
 
     public override bool IsDecided =>
@@ -27,6 +29,7 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
         }
     }
 
+    /// <summary>When the window closes; null if it has no end, or if a step ends it.</summary>
     private TimeSpan? ClosingTime => Claim.Window.Until is { Step: < 0 } until ? until.Time : null;
 
     public override void StepRan(int step, TimeSpan now)

@@ -18,8 +18,12 @@ internal sealed class WindowTracker : ClaimTracker
     private long _observations;
     private TimeSpan _openedAt;
     private TimeSpan _lastAt;
+
+    // When the condition of a "sometimes" claim was first true, and its values then.
     private TimeSpan? _seenAt;
     private string _seen = "";
+
+    // The condition's values when this world last could not evaluate it; empty if it always could.
     private string _unknown = "";
 
     public WindowTracker(Scenario scenario, Claim claim)

@@ -18,16 +18,19 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
         {
             var parties = random.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
             var count = parties == BarrierParties.Count ? (int)random.Between(2, 4) : 0;
+            // The third rule, PartyLoss.Wait, is not allowed for a barrier whose parties are whoever has joined.
+            var lossRuleCount = parties == BarrierParties.Joined ? 2 : 3;
             join = new JoinBarrier(
                 $"{Id}/{key}", parties, count,
                 parties == BarrierParties.Nodes ? [.. Stage.Cluster.Names.Take(2)] : [],
-                (PartyLoss)random.Below(parties == BarrierParties.Joined ? 2 : 3));
+                (PartyLoss)random.Below(lossRuleCount));
             _barriers[key] = join;
         }
 
         new Party(this, node, random).Begin(join);
     }
 
+    /// <summary>A client that joins one barrier, and enters it again after each answer.</summary>
     private sealed class Party(BarrierWorkload workload, NodeId node, RandomSource random)
         : JudgedClient(workload, node, random)
     {

@@ -38,6 +38,7 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
     /// <summary>Starts another client, after a delay, in the slot of one that has ended.</summary>
     public void BeginAnother(RandomSource random) => BeginLater(random, atLeast: 0);
 
+    /// <summary>Starts one client on that node. The client makes its choices from its slot's random source.</summary>
     protected abstract void BeginOn(NodeId node, RandomSource random);
 
     /// <summary>Called when a slot will start no more clients.</summary>
@@ -48,6 +49,7 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
     private void BeginLater(RandomSource random, long atLeast) =>
         stage.Wake(atLeast + random.Draw(workload.Think), new Client(this, random));
 
+    /// <summary>Starts a slot's next client on a random running node, or tries again later if none runs.</summary>
     private void Begin(RandomSource random)
     {
         if (!HasMore) OnClientDone();
@@ -55,6 +57,7 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
         else BeginLater(random, workload.Timeout.Ticks);
     }
 
+    /// <summary>The timer that starts the next client of a slot.</summary>
     private sealed class Client(ClientWorkload workload, RandomSource random) : IWorker
     {
         public void OnWake() => workload.Begin(random);

@@ -25,6 +25,7 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
         new Reader(this, node, random, topic, first).Begin(first);
     }
 
+    /// <summary>Reads on after each batch of events, and repeats its first request after any other answer.</summary>
     private sealed class Reader(
         ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic first)
         : ChainingClient(workload, node, random)

@@ -44,10 +44,12 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
 
     private string DrawTopic(RandomSource random) => $"{Id}/{random.Below(Keys)}";
 
+    /// <summary>Creates a request to publish a new event or, one time in five, repeats the previous request.</summary>
     private PublishEvent NextEvent(RandomSource random)
     {
         if (_last is not null && random.Below(5) == 0) return _last;
-        var text = $"{Id}/{++_published}";
+        _published++;
+        var text = $"{Id}/{_published}";
         TimeSpan? retention = random.Below(5) == 0 ? TimeSpan.FromSeconds(random.Below(5)) : null;
         _last = new PublishEvent(
             DrawTopic(random),
@@ -61,6 +63,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         return _last;
     }
 
+    /// <summary>Reads two topics with one request, and keeps its position in each.</summary>
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, RandomSource random, ReadEvents first)
         : JudgedClient(workload, node, random)
     {
@@ -85,6 +88,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         }
     }
 
+    /// <summary>Opens a topic and reads it. With a named cursor, it acknowledges each batch before the next.</summary>
     private sealed class Reader(EventWorkload workload, NodeId node, RandomSource random, UseTopic open)
         : ChainingClient(workload, node, random)
     {

@@ -36,7 +36,8 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
     private ClientRequest NextMessage(RandomSource random)
     {
-        var text = $"{Id}/{++_put}";
+        _put++;
+        var text = $"{Id}/{_put}";
         var priority = (int)random.Below(4);
         var attempts = (int)random.Between(1, 3);
         if (random.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
@@ -45,6 +46,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             Id, text + Ordered, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
     }
 
+    /// <summary>Takes messages from the queue, and finishes them, returns them or fails on them.</summary>
     private sealed class Worker(ClientWorkload queue, NodeId node, RandomSource random)
         : ChainingClient(queue, node, random)
     {
@@ -65,15 +67,18 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         }
     }
 
+    /// <summary>Alternates between listing the queue, and removing or retrying a random message of the list.</summary>
     private sealed class Operator(ClientWorkload queue, NodeId node, RandomSource random)
         : ChainingClient(queue, node, random)
     {
         private readonly string _queue = queue.Id;
 
-        protected override ClientRequest? After(ClientAnswer answer) => answer is QueueListed([_, ..] all, _)
-            ? new EditQueue(
-                _queue, all[(int)RandomSource.Below(all.Count)].Number, RandomSource.Below(2) == 0, Once: "", Timeout)
-            : new ListQueue(_queue, After: 0);
+        protected override ClientRequest? After(ClientAnswer answer)
+        {
+            if (answer is not QueueListed([_, ..] all, _)) return new ListQueue(_queue, After: 0);
+            var message = all[(int)RandomSource.Below(all.Count)];
+            return new EditQueue(_queue, message.Number, RandomSource.Below(2) == 0, Once: "", Timeout);
+        }
     }
 
     /// <summary>

@@ -14,8 +14,10 @@ namespace Ocf.Scenarios;
 /// </param>
 internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool> judge)
 {
+    // The 64-bit FNV hash prime.
     private const ulong Prime = 1_099_511_628_211;
 
+    // The events that have arrived while this replica waits for a state transfer.
     private readonly List<HeardInGroup> _buffered = [];
     private ulong _digest;
     private bool _isWaiting;
@@ -24,8 +26,10 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
     // The replica's lineage. Replicas of one lineage stay equal if they lose the same members in the same state.
     private ulong _lineage = number;
 
+    /// <summary>The state that a joining client is sent: eight bytes of digest, then eight of lineage.</summary>
     public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_lineage)]);
 
+    /// <summary>Applies a membership change, a batch of messages, or a step of a state transfer.</summary>
     /// <returns>False if another replica has another state.</returns>
     public bool Receive(ClientAnswer answer)
     {
@@ -89,4 +93,8 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
 }
 
 /// <summary>An event that a client has received in a group: a message, or a membership change.</summary>
+/// <param name="From">The sender of a message; the default value for a membership change.</param>
+/// <param name="Content">The number in a message, or a hash of the membership change.</param>
+/// <param name="IsLoss">Whether the change has removed a member together with its node.</param>
+/// <param name="Line">The lineage of the replica that has received the event.</param>
 internal readonly record struct HeardInGroup(ProgramCall From, int Content, bool IsLoss = false, ulong Line = 0);

@@ -21,9 +21,11 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
 
     private ulong NextNumber() => ++_replicas;
 
+    /// <summary>Records the first replica's state after an event, and compares later replicas with it.</summary>
     private bool IsSame(HeardInGroup heard, ulong state) =>
         _states.TryAdd(heard, state) || _states[heard] == state;
 
+    /// <summary>One client, which is a member of one process group.</summary>
     private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
         /// <summary>
@@ -41,7 +43,11 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
         private readonly LongMessageJudge _long = new(workload.Stage.ReportWrongAnswer);
         private int _parts;
+
+        // This client's id in the group; null until it has seen its own join.
         private ProgramCall? _self;
+
+        // The latest transitional view, which lists the nodes that stay together.
         private GroupViewEnds? _ends;
         private MessageTold? _last;
         private bool _isOver;
@@ -95,7 +101,8 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         /// </summary>
         private SayInGroup NextPart()
         {
-            var (message, place) = Math.DivRem(_parts++, LongMessageJudge.Parts);
+            var (message, place) = Math.DivRem(_parts, LongMessageJudge.Parts);
+            _parts++;
             return new SayInGroup(
                 _group, Place, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: message % 4 == 2,
                 IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
@@ -109,12 +116,17 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             if (answer is GroupChanged changed)
             {
                 foreach (var joined in changed.Joined)
-                    if (joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}")
-                        _self ??= joined.Id;
+                {
+                    // A client recognizes itself by its node, and by the session number that it gave as its text.
+                    var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}";
+                    if (isSelf) _self ??= joined.Id;
                     else _others.Add(joined.Id);
+                }
+
                 foreach (var (gone, reason) in changed.Gone)
                 {
                     _others.Remove(gone);
+                    // A member may be lost with its node only after a transitional view without that node.
                     if (reason == GoneReason.NodeGone && _ends?.Together.Contains(gone.Node) != false)
                         stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
                 }

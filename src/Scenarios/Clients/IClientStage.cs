@@ -8,11 +8,13 @@ internal interface IClientStage
 {
     ClusterConfiguration Cluster { get; }
 
-    /// <summary>In ticks since the run began.</summary>
+    /// <summary>The current time, in ticks since the run began.</summary>
     long Now { get; }
 
+    /// <summary>The source of the run's random choices, from which each client derives its own stream.</summary>
     IChoices Choices { get; }
 
+    /// <summary>Wakes the worker after a delay in ticks.</summary>
     void Wake(long delay, IWorker worker);
 
     /// <summary>Returns a random member whose daemon is running, even if frozen; null if there is none.</summary>
@@ -43,6 +45,9 @@ internal interface IClientLink
     /// <summary>The session number, which is unique among the connections to one incarnation of a node.</summary>
     ulong Session { get; }
 
+    /// <summary>Sends a request to the node.</summary>
+    /// <param name="call">The number that identifies the request on this connection.</param>
+    /// <param name="request">The request.</param>
     /// <param name="delay">How long a simulated request travels, in ticks. A real one takes its own time.</param>
     void Ask(ulong call, ClientRequest request, long delay = 0);
 
@@ -68,5 +73,5 @@ internal interface IWorker
     void OnWake();
 }
 
-/// <summary>A client that works between its answers.</summary>
+/// <summary>A client that is driven by timers as well as by answers.</summary>
 internal interface IWorkingClient : IClient, IWorker;

@@ -25,6 +25,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Rando
     /// <summary>Whether the client is waiting for an answer that the cluster must give.</summary>
     protected bool IsWaiting { get; set; }
 
+    /// <summary>Connects to the node, sends the first request, and schedules the first turn.</summary>
     public void Begin(ClientRequest first)
     {
         _link = workload.Stage.Connect(node, this);
@@ -71,10 +72,12 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Rando
         workload.BeginAnother(random);
     }
 
+    /// <summary>Called at each turn while the workload is active, so that the client can send requests.</summary>
     protected abstract void OnTurn();
 
     protected abstract void Receive(ClientAnswer answer);
 
+    /// <summary>Reports a request to the checkers, and sends it as a new call.</summary>
     /// <returns>The number of the call.</returns>
     protected ulong Ask(ClientRequest request)
     {

@@ -18,8 +18,10 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
     /// </summary>
     public long Process { get; set; } = process;
 
+    /// <summary>The request that awaits its answer; null if there is none.</summary>
     public KvRequest? Open { get; set; }
 
+    /// <summary>Opens a request on a random key: 50% reads, 30% writes and 20% compare-and-set operations.</summary>
     public KvRequest Ask(long now, long freshValue)
     {
         var key = (int)RandomSource.Below(keys);
@@ -33,6 +35,7 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
         return Open;
     }
 
+    /// <summary>Remembers the value and revision that a successful request has read or written.</summary>
     public void Learn(KvRequest request)
     {
         Revisions[request.Key] = request.Revision;

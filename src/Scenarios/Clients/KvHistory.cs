@@ -23,6 +23,10 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
 
     public void Invoked(KvRequest request) => Add(request, EntryType.Invoke, Given(request), error: "");
 
+    /// <summary>
+    /// Records how a request ended. A request without a definite answer begins an outage, unless the service has never
+    /// answered yet.
+    /// </summary>
     public void Ended(KvRequest request, EntryType type, string error = "")
     {
         var isRead = request.Function == KvFunction.Read && type == EntryType.Ok;
@@ -31,6 +35,7 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
         else if (_hasAnswered && _outSince < 0) _outSince = request.InvokedAt;
     }
 
+    /// <summary>Returns the durations of the outages in microseconds. An open outage counts up to now.</summary>
     public IReadOnlyList<long> Outages() =>
         _outSince < 0 ? _outages : [.. _outages, Microseconds(stage.Now - _outSince)];
 

@@ -2,6 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
+/// <summary>The operations of a key-value client. <c>Cas</c> is compare-and-set.</summary>
 internal enum KvFunction
 {
     Read,
@@ -9,9 +10,9 @@ internal enum KvFunction
     Cas,
 }
 
-/// <summary>One operation of a client on its way through a node.</summary>
+/// <summary>One operation of a key-value client, with the state of its processing and its result.</summary>
 /// <param name="client">The client that makes the request.</param>
-/// <param name="function">What is asked.</param>
+/// <param name="function">The kind of operation.</param>
 /// <param name="given">
 /// The value to write. A <c>cas</c> writes it only if the current value is <paramref name="expected"/>.
 /// </param>
@@ -47,5 +48,6 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
     public bool IsRefused { get; set; }
 }
 
-/// <summary>A service that a resource runs on one node, from its start to its end.</summary>
+/// <summary>One instance of the key-value service on a node, from the start of its resource to its end.</summary>
+/// <param name="Memory">The value of each key; null for a key without a value.</param>
 internal sealed record KvCopy(long?[] Memory);

@@ -19,6 +19,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         new Candidate(this, node, random, terms).Begin();
     }
 
+    /// <summary>One candidate in an election. It is driven by callbacks, which do nothing once it has ended.</summary>
     private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms terms) : IClient
     {
         private const ulong CandidacyCall = 1;
@@ -72,6 +73,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             }));
         }
 
+        /// <summary>Renews the lease or, once the renewals are used up, resigns or hangs.</summary>
         private void Renew()
         {
             var hasRenewalsLeft = _renewals > 0;
@@ -93,7 +95,8 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             }
         }
 
-        /// <param name="until">Zero if the lease was not renewed.</param>
+        /// <summary>Begins or extends the time as leader. A candidate that is not leading ends on a failure.</summary>
+        /// <param name="until">The new end of the lease; zero if the lease was not renewed in time.</param>
         private void OnRenewed(long until)
         {
             if (until == 0 && _leadsUntil == 0)
@@ -106,6 +109,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             if (until == 0) return;
             if (_leadsUntil == 0) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
             _leadsUntil = until;
+            // Stop leading when the lease expires, unless a later renewal has extended it.
             After(until - _stage.Now, () =>
             {
                 if (_leadsUntil == until) StopLeading();
@@ -127,8 +131,18 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             new ChangeState(change.Conditions, change.Writes, Once: "", Timeout),
             answer => then(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
 
-        private void Ask(ClientRequest request, Action<ClientAnswer?> then) =>
-            new Question(answer => Do(answer is null ? Ended : () => then(answer))).Ask(_stage, node, request);
+        /// <summary>Sends a request on its own connection. The candidate ends if no answer will come.</summary>
+        private void Ask(ClientRequest request, Action<ClientAnswer?> then)
+        {
+            new Question(OnResult).Ask(_stage, node, request);
+
+            void OnResult(ClientAnswer? answer)
+            {
+                if (_isOver) return;
+                if (answer is null) Ended();
+                else then(answer);
+            }
+        }
 
         private void After(long delay, Action then) => _stage.Wake(delay, new Later(() => Do(then)));
 

@@ -20,6 +20,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         else new Watcher(this, node, random).Begin(new WatchLeave("watcher", OfAllMembers: random.Below(4) == 0));
     }
 
+    /// <summary>Commands one random member to leave, as soon as it has learned the membership.</summary>
     private sealed class Operator(LeaveWorkload workload, NodeId node, RandomSource random)
         : JudgedClient(workload, node, random)
     {
@@ -44,6 +45,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         }
     }
 
+    /// <summary>Answers the steps of a leave, and checks their order and that its node waits for its answer.</summary>
     private sealed class Watcher : JudgedClient
     {
         private readonly IClientStage _stage;
@@ -52,6 +54,8 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
 
         // The last step received, by the name of the leaving node. The name is empty for the client's own node.
         private readonly SortedDictionary<string, LeaveStepTold> _last = new(StringComparer.Ordinal);
+
+        // The steps that this client has yet to answer.
         private readonly List<LeaveStepTold> _open = [];
         // A node without quorum does not wait for the client's work. Assume no quorum until the node reports otherwise.
         private bool _lacksQuorum = true;
@@ -90,6 +94,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
                 Blame($"is told {response.Step} after {last.Step}");
             if (response.Node != "") return;
 
+            // The remaining checks concern only the leave of the client's own node.
             if (last is null) Ask(new WatchMembership());
             if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
             if (last is not null && response.Step == LeaveStep.Start && !_lacksQuorum)

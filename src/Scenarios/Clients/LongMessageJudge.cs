@@ -15,6 +15,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
     // By sender: the long message that it has begun, and the index of the part that must come next.
     private readonly SortedDictionary<ProgramCall, (int Message, int Next)> _begun = [];
 
+    /// <summary>Encodes a part: four bytes with the message's number, then one byte with the part's index.</summary>
     public static Payload PartOf(int message, int place) =>
         new((byte[])[.. BitConverter.GetBytes(message), (byte)place]);
 

@@ -17,6 +17,7 @@ internal sealed class MessageOrderJudge(Action<string> blame)
     private readonly Dictionary<MessageId, MessageId> _before = [];
     private readonly Dictionary<MessageId, MessageId> _after = [];
 
+    /// <summary>Checks one delivery to a client, and updates that client's <paramref name="last"/> message.</summary>
     /// <param name="delivered">A whole message.</param>
     /// <param name="last">The last short message that the client has received, if there is one.</param>
     public void Receive(MessageTold delivered, ref MessageTold? last)

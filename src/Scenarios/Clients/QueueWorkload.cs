@@ -22,6 +22,7 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
 
     private string DrawQueue(RandomSource random) => $"{Id}/{random.Below(Keys)}";
 
+    /// <summary>Creates a request to put a new message or, one time in five, repeats the previous request.</summary>
     private PutInQueue NextMessage(RandomSource random)
     {
         if (_last is not null && random.Below(5) == 0) return _last;
@@ -31,6 +32,7 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
         return _last;
     }
 
+    /// <summary>Takes messages and finishes seven in eight. The others go back when it takes the next.</summary>
     private sealed class Worker(QueueWorkload queues, NodeId node, RandomSource random)
         : ChainingClient(queues, node, random)
     {

@@ -21,6 +21,7 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
     protected override void BeginOn(NodeId node, RandomSource random)
     {
         var group = random.Below(Keys);
+        // One client in twelve specifies no rules, and one in twelve those of the next group.
         var rules = random.Below(12) switch
         {
             0 => default,

@@ -16,14 +16,17 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     private const int Timeouts = 10;
 
     private readonly TimeSpan _timeout = workload.Timeout;
+
+    // The sessions that no change is using, which the next clients reuse.
     private readonly Stack<SessionSequence> _idle = new();
     private long _last;
     private ulong _sessions;
 
     protected override void BeginOn(NodeId node, RandomSource random)
     {
-        // The read omits the last digit of the name, so one answer shows up to ten changes.
-        var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
+        // The client later reads by prefix, without the last digit of the name, so one answer shows up to ten changes.
+        _last++;
+        var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{_last:D9}");
         // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an
         // event.
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
@@ -56,8 +59,17 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     /// <summary>
     /// Returns a new session number. It is not random, because a shrunk run would generate the same number repeatedly.
     /// </summary>
-    private ulong NextSession() => unchecked(++_sessions + (Id.Aggregate(0UL, (sum, each) => sum * 131 + each) << 24));
+    private ulong NextSession()
+    {
+        // A hash of the workload's id fills the upper bits, so that different workloads use different numbers.
+        var workloadHash = unchecked(Id.Aggregate(0UL, (sum, each) => sum * 131 + each));
+        return unchecked(++_sessions + (workloadHash << 24));
+    }
 
+    /// <summary>
+    /// Carries out one change: opens a session if it needs one, repeats the request until it has a result or the
+    /// deadline has passed, and then reads the key so that the checker can compare the result with the effect.
+    /// </summary>
     private sealed class Client(
         RetryWorkload workload,
         RandomSource random,
@@ -93,7 +105,8 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         private void Attempt(NodeId node) => Ask(node, request(retry.Session), answer =>
         {
-            var changed = random.Below(8) == 7 ? null : answer as StateChanged;
+            var isAnswerLost = random.Below(8) == 7;
+            var changed = isAnswerLost ? null : answer as StateChanged;
             if (changed is not null) workload.Stage.Note(node, new ProgramTalked(retry, changed));
             _result = retry.OnAttempt(changed?.Result);
             if (retry.Idle is { } idle) workload._idle.Push(idle);
@@ -113,6 +126,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
                 workload.BeginAnother(random);
             });
 
+        /// <summary>Sends a request on a new connection. The callback gets null if no answer comes in time.</summary>
         private void Ask(NodeId node, ClientRequest asked, Action<ClientAnswer?> then)
         {
             var call = new Call(then);

@@ -48,6 +48,7 @@ internal sealed class StateWorkload : IClientWorkload
         }
     }
 
+    /// <summary>Schedules the client's next operation after a think time.</summary>
     private void Rest(KvClient client, long atLeast) =>
         _stage.Wake(atLeast + client.RandomSource.Draw(_workload.Think), new Resting(this, client));
 
@@ -55,7 +56,8 @@ internal sealed class StateWorkload : IClientWorkload
     {
         var now = _stage.Now;
         if (now >= _end || _seen.History.Operations.Count >= MaxOperations) return;
-        var request = client.Ask(now, ++_lastValue);
+        _lastValue++;
+        var request = client.Ask(now, _lastValue);
         _seen.Invoked(request);
         if (_stage.DrawRunning(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
         else End(request, EntryType.Fail, "refused");
@@ -73,6 +75,7 @@ internal sealed class StateWorkload : IClientWorkload
         Rest(client, atLeast: 0);
     }
 
+    /// <summary>The timer that ends a client's think time.</summary>
     private sealed class Resting(StateWorkload workload, KvClient client) : IWorker
     {
         public void OnWake() => workload.Ask(client);
@@ -81,6 +84,7 @@ internal sealed class StateWorkload : IClientWorkload
     /// <summary>One operation, as a client of its own.</summary>
     private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingClient
     {
+        // A compare-and-set compares the entry's revision, not its value.
         private readonly long _expected = (long)request.Client.Revisions[request.Key];
         private IClientLink? _link;
         private bool _isOver;
@@ -159,6 +163,7 @@ internal sealed class StateWorkload : IClientWorkload
             _ => Typed(BitConverter.ToInt64(entry.Bytes.Bytes.Span), type: 2),
         };
 
+        /// <summary>Returns the value if it was written with this type, and otherwise its negation.</summary>
         private static long Typed(long value, int type) => value % 3 == type ? value : -value;
 
         private void End(EntryType type, string error = "")

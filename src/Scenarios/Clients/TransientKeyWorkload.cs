@@ -11,6 +11,7 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
+    // The key of the latest entry that ends with its client; null before the first.
     private string? _held;
     private long _made;
 
@@ -45,6 +46,10 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
             Once: "",
             Timeout);
 
+    /// <summary>
+    /// Writes or watches an entry, and ends once the entry is gone or a request has failed. After each write it either
+    /// writes again or begins to watch.
+    /// </summary>
     private sealed class Expiring(ClientWorkload workload, NodeId node, RandomSource random, string key)
         : JudgedClient(workload, node, random)
     {

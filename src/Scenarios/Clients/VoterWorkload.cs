@@ -16,10 +16,14 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
         var member = new Member(this, node, random);
         var group = random.Below(Keys);
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
-        var admission = group < 2 ? null : new Admission(Limit, group % 2 == 0, group % 2 == 1);
-        member.Join(new JoinVoting($"g{group}", Text: "", (int)random.Below(4), quorum, Admission: admission));
+        var admission = group < 2
+            ? null
+            : new Admission(Limit, ApprovesByDefault: group % 2 == 0, NeedsMajority: group % 2 == 1);
+        var weight = (int)random.Below(4);
+        member.Join(new JoinVoting($"g{group}", Text: "", weight, quorum, Admission: admission));
     }
 
+    /// <summary>A voter. In each turn it answers the open request for its vote, or sometimes proposes.</summary>
     private sealed class Member(VoterWorkload workload, NodeId node, RandomSource random)
         : JudgedClient(workload, node, random)
     {
@@ -49,17 +53,18 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             }
             else if (_voters.Count > 0 && RandomSource.Below(4) == 0)
             {
+                // The rule for approval: 0 needs all voters, 1 a majority, and 2 a fixed weight of votes.
                 var rule = RandomSource.Below(3);
                 var expel = RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
                 Ask(new ProposeVote(FirstCall, new Proposal(
                     Text: "",
-                    RandomSource.Below(8) == 0 ? null : Limit,
-                    state,
-                    RandomSource.Below(2) == 0,
-                    rule == 1,
-                    rule == 2 ? 3 : 0,
+                    Limit: RandomSource.Below(8) == 0 ? null : Limit,
+                    State: state,
+                    ApprovesByDefault: RandomSource.Below(2) == 0,
+                    NeedsMajority: rule == 1,
+                    Needed: rule == 2 ? 3 : 0,
                     Quorum: 0,
-                    expel)));
+                    Expel: expel)));
             }
         }
 

@@ -26,9 +26,14 @@ public abstract record PreviewRequest : HostedRequest
     /// </summary>
     private protected Situation? Now => (Manager as IPlanningManager)?.Overview.Now;
 
+    /// <summary>Builds the answer from the steps of a dry run, and from their consequences for clients.</summary>
     private protected Previewed[] Describe(DryRun run, bool isSoAlready) =>
         Previewed.Of(run.Steps, Consequences.Of(run, HeldOn), isSoAlready);
 
+    /// <summary>
+    /// Builds the answer for a change from one configuration to the next: the steps before the change, and then those
+    /// after it. A null change means that this node cannot plan.
+    /// </summary>
     private protected Previewed[] Describe(
         ForeseenChange? change, ClusterConfiguration present, ClusterConfiguration next, bool isSoAlready = false) =>
         Previewed.Of(
@@ -46,14 +51,16 @@ public abstract record PreviewRequest : HostedRequest
     {
         var stack = Host.Stack;
         var gauge = LockManager.LocksGauge;
-        var held = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.HeldOn(nodes)).Concat(
+        var heldEntries = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.HeldOn(nodes));
+        var joinedGroups =
             from messaging in stack.Components.OfType<GroupMessaging>()
             from name in messaging.Table.Names
             where messaging.Table.MembersOf(name).Keys.Any(each => nodes.Contains(each.Node))
-            select $"group {name}");
-        return nodes.Contains(stack.Context.Self) && gauge.In(stack.StatusOf(gauge.Component)) is > 0 and var locks
-            ? held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks")
-            : held;
+            select $"group {name}";
+        var held = heldEntries.Concat(joinedGroups);
+        if (nodes.Contains(stack.Context.Self) && gauge.In(stack.StatusOf(gauge.Component)) is > 0 and var locks)
+            return held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks");
+        return held;
     }
 }
 
@@ -71,7 +78,7 @@ internal sealed partial record PreviewStop : PreviewRequest
     }
 }
 
-/// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
+/// <summary>Asks what the cluster would do after an operator's command. The fields are those of the command.</summary>
 [Wire(7, 40), Since(3)]
 public sealed partial record PreviewCommand(
     OperatorAction Action, [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Id)] string Subject) : PreviewRequest
@@ -81,18 +88,32 @@ public sealed partial record PreviewCommand(
         var kind = OperatorActionKind.Of(Action);
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.Refusal($"there is no node '{Node}'");
-        string[] subjects = CommandSubjects.Accepts(kind, Subject, cluster) ? [Subject]
-            : Action == OperatorAction.Move || kind.IsSwitchover ? []
-            : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
+        var subjects = ResolveSubjects(kind, cluster);
         if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
         if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(steps: null);
         if (Now is not { } now)
-            return Previewed.Of(CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
-                ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
-                : null);
+        {
+            // A manager from a plug-in may still provide the steps, though not their consequences.
+            if (CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject)
+                return Previewed.Of(
+                    Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster)));
+            return Previewed.Of(steps: null);
+        }
+
         var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
         var parts = Describe(run, subjects.All(each => ChangesNothing(now, node, each)));
         return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
+    }
+
+    /// <summary>
+    /// Returns the ids to which the command applies: the subject itself, or else its instances. The result is empty if
+    /// the command accepts neither.
+    /// </summary>
+    private string[] ResolveSubjects(OperatorActionKind kind, ClusterConfiguration cluster)
+    {
+        if (CommandSubjects.Accepts(kind, Subject, cluster)) return [Subject];
+        if (Action == OperatorAction.Move || kind.IsSwitchover) return [];
+        return [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
     }
 
     private Previewed[] OfSwitchover(Situation now, NodeId named)
@@ -109,6 +130,7 @@ public sealed partial record PreviewCommand(
             check.IsAlreadyPrimary(node));
     }
 
+    /// <summary>Returns why the command would be refused unless it is forced; null if it would be accepted.</summary>
     private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
     {
         OperatorAction.Move when (Manager as IPlanningManager)?.View.Current?.Level >= FeatureLevel.CheckedMoves =>
@@ -125,13 +147,14 @@ public sealed partial record PreviewCommand(
     {
         var kind = OperatorActionKind.Of(Action);
         var before = Manager.Decisions;
+        // An action without a Change function leaves the operators' decisions as they are.
         if (kind.Change is null) return Action == OperatorAction.Leave && !now.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
         return (after.Pruned(now.Configuration) ?? after).DecidesAs(before, subject);
     }
 }
 
-/// <summary>What would the cluster do if another node were fenced, or confirmed to be off?</summary>
+/// <summary>Asks what the cluster would do if another node were fenced, or confirmed to be off.</summary>
 [Wire(7, 41), Since(3)]
 public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) : PreviewRequest
 {
@@ -144,7 +167,7 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
     }
 }
 
-/// <summary>What would the cluster do if a node attribute or a ticket had another value?</summary>
+/// <summary>Asks what the cluster would do if a node attribute or a ticket had another value.</summary>
 /// <param name="Key">Its key in the replicated state.</param>
 /// <param name="Value">Absent if the attribute is removed, or the ticket revoked.</param>
 [Wire(7, 42), Since(3)]

@@ -25,5 +25,6 @@ internal sealed record HealthFinding(Finding Finding, string Reason = "")
         _ => Finding.Subject + Finding.Node,
     };
 
+    /// <summary>The finding's sentence, followed by what it is about.</summary>
     public string Text => Where == "" ? Finding.Sentence : $"{Finding.Sentence}: {Where}";
 }

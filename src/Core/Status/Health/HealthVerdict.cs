@@ -15,6 +15,7 @@ internal sealed class HealthVerdict
 {
     private const int MaxSummarized = 20;
 
+    // Each kind of finding has a code, a text and a remedy. The Of and About methods fill in its placeholders.
     private static readonly FindingKind NoDc = new(
         "no-dc", "no DC", "start the other nodes, or fix the network between them")
     { Level = HealthLevel.Critical, Form = FindingForm.OfCluster };
@@ -96,13 +97,10 @@ internal sealed class HealthVerdict
         _details = snapshot.Details;
         _facts = snapshot.Facts;
         Resources = [.. _status.Resources.Select(new ResourceJudge(_status, _facts).Judge)];
-        Findings =
-        [
-            .. OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing()).Concat(OfForecast(forecast))
-                .Select(UnderMaintenanceMode)
-                .Concat(snapshot.Findings.Select(each => new HealthFinding(each)))
-                .OrderByDescending(each => each.Level),
-        ];
+        var derived = OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing())
+            .Concat(OfForecast(forecast)).Select(UnderMaintenanceMode);
+        var reported = snapshot.Findings.Select(each => new HealthFinding(each));
+        Findings = [.. derived.Concat(reported).OrderByDescending(each => each.Level)];
     }
 
     /// <summary>The verdict on each resource, in the order of the configuration.</summary>
@@ -180,6 +178,7 @@ internal sealed class HealthVerdict
             var resource = verdict.Resource;
             var failures = resource.Instances.Where(each => each.FailCount > 0).ToList();
             var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
+            // A plain "failed" verdict is left out if the loop below lists the failures node by node.
             if (verdict.Problem is { } problem && (!problem.Is(ResourceJudge.Failed) || failures.Count == 0))
                 yield return new(problem, wait?.Reason ?? resource.Obstacle) { Remedies = wait?.Remedies ?? [] };
             else if (!resource.IsManaged)
@@ -226,6 +225,7 @@ internal sealed class HealthVerdict
         }
     }
 
+    /// <summary>Whether the resource manager counts this copy as the promoted instance of its database.</summary>
     private bool HasRole(DatabaseSummary database, CopySummary copy) => _status.Resources
         .Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
         .Any(each => each.Node == copy.Node && each.State == ResourceState.Promoted);

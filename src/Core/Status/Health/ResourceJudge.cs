@@ -12,6 +12,7 @@ internal sealed record ResourceVerdict(ResourceSummary Resource, HealthLevel Lev
 /// <summary>Judges the health of each resource by comparing what runs with what should run.</summary>
 internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
 {
+    // Each kind of finding has a code, a text and a remedy. The Of method fills in its placeholders.
     public static readonly FindingKind Failed = new(
         "resource-failed", "failed", "after fixing the cause, run: ocf resource cleanup {resource}")
     { Form = FindingForm.OfCluster };
@@ -90,6 +91,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         return runs ? OfRoles(resource, target) ?? OfRunning(resource, target) : OfIdle(resource, target);
     }
 
+    /// <summary>Creates the verdict on a resource that has a problem.</summary>
     /// <param name="state">Null to use the text of the finding.</param>
     private static ResourceVerdict Fault(ResourceSummary resource, Finding problem, string? state = null) =>
         new(resource, problem.Level, state ?? problem.Text) { Problem = problem with { Subject = resource.Id } };
@@ -127,7 +129,7 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     /// </summary>
     private ResourceVerdict? OfRoles(ResourceSummary resource, ServiceTarget? target)
     {
-        // Release 0.1.0 names neither agents nor clones.
+        // The status of release 0.1.0 names neither agents nor clones, so a clone would look multiply active there.
         var isCounted = target is not null || resource is { InClone: null, Agent: not "" };
         if (isCounted && resource.CompetingInstances.Count() > Math.Max(1, target?.Promoted ?? 1))
             return Fault(resource, MultiplyActive.Of(resource.Id));
@@ -137,9 +139,10 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     /// <summary>Returns a fault if a primary is missing; else null.</summary>
     private ResourceVerdict? OfPrimary(ResourceSummary resource, ServiceTarget? target)
     {
-        if (resource is not { InClone: { IsPromotable: true } clone, IsDisabled: false } || _promoted.Contains(clone.Id)
-            || target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere })
-            return null;
+        if (resource is not { InClone: { IsPromotable: true } clone, IsDisabled: false }) return null;
+        if (_promoted.Contains(clone.Id)) return null;
+        var needsNoPrimaryHere = target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere };
+        if (needsNoPrimaryHere) return null;
         if (!_isAllKnown) return Fault(resource, PrimaryUnknown.Of(resource.Id));
         if (target?.ToPromote == TicketLack.NotGranted) return Fault(resource, NoTicket.Of(resource.Id));
         return Fault(resource, NoPrimary.Of(resource.Id));
@@ -149,17 +152,24 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     {
         var running = resource.RunsOn.Count();
         var state = Has(resource, ResourceState.Promoted) ? "promoted" : "started";
-        var trouble = Has(resource, ResourceState.Failed) ? Failed.Of(resource.Id)
-            : resource.Instances.Any(each => each.IsDegraded) ? Degraded.Of(resource.Id)
-            : !resource.IsManaged || resource.RunsOn.Any(_paused.Contains) ? Unmanaged.Of(resource.Group)
-            : resource.IsDisabled ? NotStopped.Of(resource.Id)
-            : target is { ToStart: not TicketLack.None } ? NoTicket.Of(resource.Id)
-            : _isAllKnown && running < target?.Instances ? TooFew.Of($"{running}", $"{target.Instances}", resource.Id)
-            : null;
+        var trouble = FindRunningProblem(resource, target, running);
         if (trouble is not null) return Fault(resource, trouble);
         if (resource.Obstacle != "") return Fault(resource, Waiting.Of(resource.Id), state);
         return resource.Instances.Any(each => each.FailCount > 0)
             ? Fault(resource, Failed.Of(resource.Id), $"{state}, failed earlier")
             : new(resource, HealthLevel.Ok, state);
+    }
+
+    /// <summary>Returns the most important problem of a resource that runs somewhere; null if it has none.</summary>
+    private Finding? FindRunningProblem(ResourceSummary resource, ServiceTarget? target, int running)
+    {
+        if (Has(resource, ResourceState.Failed)) return Failed.Of(resource.Id);
+        if (resource.Instances.Any(each => each.IsDegraded)) return Degraded.Of(resource.Id);
+        if (!resource.IsManaged || resource.RunsOn.Any(_paused.Contains)) return Unmanaged.Of(resource.Group);
+        if (resource.IsDisabled) return NotStopped.Of(resource.Id);
+        if (target is { ToStart: not TicketLack.None }) return NoTicket.Of(resource.Id);
+        if (_isAllKnown && running < target?.Instances)
+            return TooFew.Of($"{running}", $"{target.Instances}", resource.Id);
+        return null;
     }
 }

@@ -32,10 +32,13 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     {
         var hasGrown = false;
         foreach (var each in cluster.Tickets)
-            if (!held.Any(one => one.Id == each.Ticket && !one.Standby))
-                hasGrown |= Mark(
-                    each.Resource, each is { Role: Role.Promoted, LossPolicy: not "stop" },
-                    LackOf(each.Ticket, arbitrated));
+        {
+            if (held.Any(one => one.Id == each.Ticket && !one.Standby)) continue;
+            var blocksOnlyPromotion = each is { Role: Role.Promoted, LossPolicy: not "stop" };
+            hasGrown |= Mark(each.Resource, blocksOnlyPromotion, LackOf(each.Ticket, arbitrated));
+        }
+
+        // Propagate the marks along the constraints until nothing changes any more.
         while (hasGrown)
         {
             hasGrown = false;
@@ -62,13 +65,19 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     public IEnumerable<ServiceTarget> List(ClusterSchedule? schedule) =>
         from each in cluster.Groups
         where each.CloneOptions is not null || each.IsPromotable || _toStart[each.Index] != TicketLack.None
-        let allowed = cluster.AllNodes.Where(node => schedule?.OwnBanOn(each, node)
-            is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }))
-        select new ServiceTarget(
-            each.Id, Math.Min(each.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count)),
-            each is { IsPromotable: true, StaysUnpromoted: false } ? each.CloneOptions?.PromotedMax ?? 1 : 0,
-            _toStart[each.Index], _toPromote[each.Index]);
+        select CreateTarget(each, schedule);
 
+    private ServiceTarget CreateTarget(ResourceGroup group, ClusterSchedule? schedule)
+    {
+        var allowed = cluster.AllNodes.Where(node => schedule?.OwnBanOn(group, node)
+            is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }));
+        var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count));
+        var needsPrimary = group is { IsPromotable: true, StaysUnpromoted: false };
+        var promoted = needsPrimary ? group.CloneOptions?.PromotedMax ?? 1 : 0;
+        return new ServiceTarget(group.Id, instances, promoted, _toStart[group.Index], _toPromote[group.Index]);
+    }
+
+    /// <summary>Classifies a ticket that this site does not hold, by what the arbiters have reported.</summary>
     private static TicketLack LackOf(string ticket, IReadOnlyList<TicketStatus> arbitrated) =>
         arbitrated.FirstOrDefault(each => each.Ticket == ticket)?.State switch
         {
@@ -80,6 +89,10 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     private TicketLack MarkOf(string id, bool isPromoted) =>
         (isPromoted ? _toPromote : _toStart).ElementAtOrDefault(cluster.FindGroupWith(id));
 
+    /// <summary>
+    /// Records that a missing ticket blocks the group that contains the resource, unless it has a higher mark already.
+    /// A group that cannot start cannot be promoted either.
+    /// </summary>
     /// <returns>Whether the mark has changed.</returns>
     private bool Mark(string id, bool isPromotedOnly, TicketLack lack)
     {

@@ -54,8 +54,10 @@ internal sealed class CommandedState
         or OperatorAction.Restart or OperatorAction.Ban or OperatorAction.Manage or OperatorAction.Standby
         or OperatorAction.Unstandby or OperatorAction.Lock or OperatorAction.Unmaintenance;
 
+    /// <summary>The first obstacle that the status reports for an affected resource; null if there is none.</summary>
     private string? Obstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
 
+    /// <summary>Describes the first resource that ignores the command because it is unmanaged; else null.</summary>
     private string? LeftAlone => Array.Find(_affectedResources, IsLeftAlone) is { } left
         ? $"{left.Id} is left as it is while it is unmanaged, in maintenance, or fencing is disarmed"
         : null;
@@ -78,6 +80,7 @@ internal sealed class CommandedState
         _ => null,
     };
 
+    /// <summary>Describes the first instance that should have stopped and may still run; else null.</summary>
     private string? StillActive =>
         (from resource in _affectedResources
          from instance in resource.Instances
@@ -87,6 +90,7 @@ internal sealed class CommandedState
                 && instance.Node == _node.Name)
          select $"{resource.Id} has not stopped on {instance.Node}").FirstOrDefault();
 
+    /// <summary>Whether a resource that the command should start runs nowhere, for a known reason.</summary>
     private bool LacksStart => _action is OperatorAction.Enable or OperatorAction.Restart
         && (Obstacle ?? LeftAlone) is not null
         && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());

@@ -24,7 +24,10 @@ internal sealed partial record WarningsReport(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The answer to <see cref="WarningsWanted"/>.</summary>
+/// <summary>
+/// The answer to <see cref="WarningsWanted"/>: the sender's facts, its findings, and its notices, which are findings
+/// that do not lower the health.
+/// </summary>
 [Wire(7, 13), Since(FeatureLevel.Findings)]
 internal sealed partial record FindingsReport(
     MemberFacts Facts, [Max(FindingsReport.MaxFindings)] IReadOnlyList<Finding> Findings,

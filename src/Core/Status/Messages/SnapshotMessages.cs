@@ -15,6 +15,7 @@ namespace Ocf.Resources;
 [Wire(7, 16), Since(FeatureLevel.MemberWarnings)]
 internal sealed partial record GetHealthFacts(TimeSpan Timeout, [Max(WireBounds.Id)] string Explain) : HostedRequest
 {
+    /// <summary>The status request that this request includes.</summary>
     public GetStatus Status => new(IsDetailed: true, Timeout, Explain);
 }
 
@@ -83,6 +84,7 @@ internal sealed partial record HealthFacts(
 
     internal override bool IsObservation => true;
 
+    /// <summary>Reassembles the parts that <see cref="Split"/> has produced.</summary>
     public static HealthFacts Join(IReadOnlyList<HealthFacts> parts) => (parts is [var first, ..] ? first : None) with
     {
         Silent = [.. parts.SelectMany(part => part.Silent)],
@@ -96,6 +98,7 @@ internal sealed partial record HealthFacts(
         Notices = [.. parts.SelectMany(part => part.Notices)],
     };
 
+    /// <summary>Splits the facts into parts that each fit in one frame. The first part has the short fields.</summary>
     public IReadOnlyList<HealthFacts> Split() =>
     [
         None with
@@ -118,6 +121,8 @@ internal sealed partial record HealthFacts(
 /// The number that should run; at most the number of nodes that its configuration allows.
 /// </param>
 /// <param name="Promoted">The most instances that are to be promoted.</param>
+/// <param name="ToStart">Whether a missing ticket keeps the group from starting at this site.</param>
+/// <param name="ToPromote">Whether a missing ticket keeps the group from being promoted at this site.</param>
 [Wire]
 internal sealed partial record ServiceTarget(
     [Max(WireBounds.Id)] string Group, int Instances, int Promoted, TicketLack ToStart, TicketLack ToPromote);

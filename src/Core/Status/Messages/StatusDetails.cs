@@ -79,9 +79,11 @@ public sealed partial record StatusDetails(
             ChangedAt: 0,
             ChangedBy: "");
 
+    /// <summary>Reassembles the parts that <see cref="Split"/> has produced; null if there are none.</summary>
     internal static StatusDetails? Join(IReadOnlyList<StatusDetails> parts) =>
         parts is [var first, ..] ? first.WithListsOf(parts) : null;
 
+    /// <summary>Splits the details into parts that each fit in one frame.</summary>
     internal IReadOnlyList<StatusDetails> Split()
     {
         var bare = WithListsOf([]);
@@ -127,7 +129,14 @@ public sealed partial record DeviceSummary(
     [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Targets)
 {
     /// <summary>Whether all members can rely on it; null until it has answered or failed.</summary>
-    internal bool? IsUsable => Problem != "" ? false : AnsweredSecondsAgo is null ? null : true;
+    internal bool? IsUsable
+    {
+        get
+        {
+            if (Problem != "") return false;
+            return AnsweredSecondsAgo is null ? null : true;
+        }
+    }
 }
 
 /// <summary>A ban of a group from a node, or its move to one.</summary>
@@ -159,6 +168,7 @@ public sealed partial record WaitSummary(
     [Max(WireBounds.Text)] string Reason,
     [Max(WaitSummary.MaxRemedies)] IReadOnlyList<Remedy> Remedies)
 {
+    /// <summary>The subject of the wait that concerns the whole cluster.</summary>
     internal const string OfCluster = "cluster";
     internal const int MaxRemedies = 8;
 

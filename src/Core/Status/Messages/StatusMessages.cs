@@ -49,7 +49,7 @@ public sealed partial record GetStatus(
         (IsDetailed, Timeout, Explain, _) = this;
 }
 
-/// <summary>The status of the cluster, or a part of it.</summary>
+/// <summary>The answer to <see cref="GetStatus"/>: the status of the cluster, or a part of it.</summary>
 /// <param name="Nodes">All configured nodes in the first part, and none in the others.</param>
 /// <param name="Resources">The next resources, in the order of the configuration.</param>
 /// <param name="Details">Sent in the parts that follow the resources, if the request asked for details.</param>
@@ -76,6 +76,7 @@ public sealed partial record StatusTold(
     /// </summary>
     public string? ShortfallOf(OrderGiven command) => new CommandedState(this, command).Shortfall;
 
+    /// <summary>Splits the status into parts that each fit in one frame.</summary>
     internal IReadOnlyList<StatusTold> Split() =>
     [
         .. Resources.Chunk(MaxResources).DefaultIfEmpty([])
@@ -128,7 +129,7 @@ public enum NodeCondition
 /// <param name="Group">The id of its resource group or clone; its own id if it stands alone.</param>
 /// <param name="IsDisabled">The configuration or an operator keeps the resource stopped.</param>
 /// <param name="IsManaged">The cluster starts and stops the resource.</param>
-/// <param name="Obstacle">What keeps its group from being as operators want it, in a clause; else empty.</param>
+/// <param name="Obstacle">A clause that says what keeps its group from the requested state; else empty.</param>
 /// <param name="Instances">Members on which the resource is stopped and has not failed are left out.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 [Wire, ReleasedAt(2)]

@@ -45,17 +45,30 @@ internal sealed record Advice(AdviceKind Kind, string Subject = "", string Nodes
         _ => Subject,
     };
 
+    /// <summary>Creates the advice to give a command about a resource or, without a subject, about a node.</summary>
     public static Advice Order(OperatorAction action, string subject, string node = "") =>
         new(AdviceKind.Order, subject, node) { Action = action };
 }
 
+/// <summary>The kind of command that an <see cref="Advice"/> recommends.</summary>
 internal enum AdviceKind
 {
+    /// <summary>Starts the daemon on a node.</summary>
     Start,
+
+    /// <summary>Fences a node.</summary>
     Fence,
+
+    /// <summary>Confirms by hand that a node is off.</summary>
     Confirm,
+
+    /// <summary>Recovers the cluster without its permanently lost nodes.</summary>
     Recover,
+
+    /// <summary>Arms fencing again after it was disarmed.</summary>
     Arm,
+
+    /// <summary>Grants a ticket to this site.</summary>
     Grant,
 
     /// <summary>Cancels a database procedure.</summary>

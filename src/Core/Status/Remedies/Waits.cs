@@ -53,13 +53,25 @@ internal sealed class Waits(
             + "if the absent nodes are off and permanently lost",
     };
 
-    private Advice[] RecoverIfAccepted => recoverers.IsEmpty ? []
-        : recoverers.Contains(self) ? [Recover]
-        : [Recover with { Condition = $"on {cluster.NameOf(recoverers.Lowest)}, {Recover.Condition}" }];
+    /// <summary>The advice to recover, naming another member if only others would accept it; else empty.</summary>
+    private Advice[] RecoverIfAccepted
+    {
+        get
+        {
+            if (recoverers.IsEmpty) return [];
+            if (recoverers.Contains(self)) return [Recover];
+            return [Recover with { Condition = $"on {cluster.NameOf(recoverers.Lowest)}, {Recover.Condition}" }];
+        }
+    }
 
     /// <summary>The remedy of a wait that no single command ends.</summary>
     public static Advice AskWhy(string group) => Inquire("for details", $"ocf why {group}");
 
+    /// <summary>
+    /// Describes the wait of a partition without quorum. The remedies are to start absent nodes, or to go on without
+    /// them: by confirming that they are off if the members have enough votes and only wait for all nodes to appear,
+    /// and otherwise by a recovery.
+    /// </summary>
     public AdvisedWait ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
         var hasVotes = default(QuorumForecast).WouldWin(cluster, members);
@@ -67,6 +79,7 @@ internal sealed class Waits(
             ? (Absent - knownOff).Select(ConfirmWithLoss)
             : RecoverIfAccepted;
         var needed = givenUp.Contains(Absent) ? Absent : Absent - givenUp;
+        // Use at most half of the list, so that there is room for the other remedies.
         var starts = needed.Select(Start).Take(WaitSummary.MaxRemedies / 2);
         return WaitOf(OfCluster, $"no quorum without {Names(needed)}", starts.Concat(without));
     }
@@ -84,6 +97,7 @@ internal sealed class Waits(
             // The cluster-wide wait already covers all resources that a lost node blocks.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && _unclean.Contains(obstacle.Nodes)) continue;
+            // Detached nodes that are spared from fencing may still run the primary, unless they had stopped the group.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
                 && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared);
             // A stuck election shows as one promotion after another, each of which seems about to succeed.
@@ -98,13 +112,14 @@ internal sealed class Waits(
         }
     }
 
+    /// <summary>Returns the wait of a database with no electable primary, if a copy is busy; else null.</summary>
     private AdvisedWait? FindStuckElection(ResourceGroup group, Situation situation)
     {
         if (DatabaseCopies.Of(group, situation) is not { } copies) return null;
         return (copies.Promoting | copies.Starting).IsEmpty ? null : ForCopies(group, situation);
     }
 
-
+    /// <summary>Describes the cluster-wide wait for the fencing of the unclean nodes.</summary>
     private AdvisedWait ForRecovery(IReadOnlyList<FenceLine> history)
     {
         var reason = $"recovery needs the fencing of {Names(_unclean)}";
@@ -120,6 +135,7 @@ internal sealed class Waits(
     private static AdvisedWait WaitOf(string subject, string reason, IEnumerable<Advice> remedies) =>
         new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
 
+    /// <summary>Lists the commands that remove an obstacle; none if it goes away by itself.</summary>
     private IEnumerable<Advice> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now, Plan plan)
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
@@ -209,13 +225,20 @@ internal sealed class Waits(
         {
             Condition = "to go on with the data from before",
         };
+
+        // An upgrade has ended without new data, but copies already run with the parameters of the new version.
         if (copies.Stranded is { Version: var version })
             return WaitOf(group.Id, $"its data is of version {version}, and its parameters are not", [end]);
+
+        // Concerns is true for a copy that runs the version which the procedure aims at.
         var isMoved = open.Stage == DatabaseStage.Ready
             && !copies.Present.Where(node => open.Concerns(copies.CopyOn(node))).IsEmpty;
         if (!open.HoldsElections && !isMoved) return null;
         var needed = open.Goal.Task == DatabaseTask.Undo ? NodeSet.Of(open.Node) & cluster.AllNodes : copies.Awaited;
         var absent = needed - copies.Present - copies.Starting;
+
+        // Advise ending the procedure only if it has failed, has no node to wait for, or needs a node that is absent or
+        // runs another version.
         var isStuck = open.Failure != "" || !absent.IsEmpty || needed.IsEmpty
             || !(needed & copies.Present).Where(node => !open.Concerns(copies.CopyOn(node))).IsEmpty;
         return WaitOf(
@@ -223,6 +246,7 @@ internal sealed class Waits(
             absent.Select(node => ForNode(group, node, now)).SelectMany(each => each).Concat(isStuck ? [end] : []));
     }
 
+    /// <summary>Lists the remedies for a promotable group of which no instance may be promoted.</summary>
     private IEnumerable<Advice> ForPromotion(ResourceGroup group, Situation now, Plan plan)
     {
         if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
@@ -246,6 +270,7 @@ internal sealed class Waits(
     /// </summary>
     private IEnumerable<Advice> ForPlacement(ResourceGroup group, Situation now, Plan plan)
     {
+        // A breadth-first walk: the list begins with the group itself, and grows by the stopped groups that it needs.
         var chain = new List<ResourceGroup> { group };
         for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
         {
@@ -264,6 +289,7 @@ internal sealed class Waits(
         }
     }
 
+    /// <summary>Lists the remedies that would make this node eligible to run the group.</summary>
     private IEnumerable<Advice> ForNode(ResourceGroup group, NodeId node, Situation now)
     {
         var name = cluster.NameOf(node);
@@ -282,9 +308,13 @@ internal sealed class Waits(
                 yield return CleanUp(resource.Id);
     }
 
-    private Advice Manage(ResourceGroup group) => cluster.Properties.MaintenanceMode ? EndMaintenanceMode
-        : group.IsUnderMaintenance ? new(AdviceKind.Edit, $"resource update {group.Id} meta maintenance=false")
-        : Order(OperatorAction.Manage, group.Id);
+    /// <summary>Advises the command that ends whatever keeps the group unmanaged.</summary>
+    private Advice Manage(ResourceGroup group)
+    {
+        if (cluster.Properties.MaintenanceMode) return EndMaintenanceMode;
+        if (group.IsUnderMaintenance) return new(AdviceKind.Edit, $"resource update {group.Id} meta maintenance=false");
+        return Order(OperatorAction.Manage, group.Id);
+    }
 
     private static Advice CleanUp(string id) =>
         Order(OperatorAction.Cleanup, id) with { Condition = "after fixing the cause" };

@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<BarrierAgreement.Party>(truth)
 {
+    // The first reported outcome of each generation.
     private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _ends = [];
     private readonly HashSet<(ulong Party, string Text)> _entered = [];
 
@@ -50,12 +51,14 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
         }
     }
 
+    /// <summary>Checks that a release lists only parties that have entered, and all that the rules demand.</summary>
     private string? Judge(JoinBarrier rules, BarrierTold released)
     {
         foreach (var (id, node, text) in released.Parties)
             if (!_entered.Contains((id, text)) || !Agrees(_counted, (id, text), released.Generation))
                 return $"passes with a party on {node} that does not wait at the barrier";
         if (rules.OnLoss == PartyLoss.Shrink) return null;
+        // A party whose id is above those of all released parties may have joined after the release.
         var newest = released.Parties.Max(party => party.Id);
         var older = Clients.Where(each => each.Barrier == released.Barrier && each.Id <= newest);
         var isComplete = rules.Parties switch
@@ -67,6 +70,7 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
         return isComplete ? null : $"passes '{rules.Barrier}' before all parties have entered";
     }
 
+    /// <summary>What the checker knows about one client of a barrier.</summary>
     internal sealed class Party(JoinBarrier rules)
     {
         public JoinBarrier Rules => rules;

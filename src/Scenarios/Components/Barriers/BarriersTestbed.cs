@@ -7,8 +7,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class BarriersTestbed
 {
+    /// <summary>The workload of clients that enter barriers.</summary>
     public static WorkloadKind Parties { get; } = new("barrier-parties");
 
+    /// <summary>The invariant S11, which <see cref="BarrierAgreement"/> checks.</summary>
     public static Promise Agreement { get; } = new(
         "S11",
         "barrier-agreement",

@@ -11,6 +11,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ClusterLines(ITruth truth)
 {
+    // By topic: the regular expression that each line of an event must match in full.
     private static readonly Dictionary<string, Regex> Schemas =
         ClusterTopic.All.ToDictionary(topic => topic.Name, topic => new Regex($"^(?:{topic.Schema})$"));
 
@@ -28,15 +29,20 @@ internal sealed class ClusterLines(ITruth truth)
     {
         if (read.Topic != Topics.Lives) return false;
         if (!_events.TryGetValue((read.Topic, read.After), out var last)) return true;
+
+        // The event lists the members as NAME:INCARNATION, separated by commas.
         var published = Schemas[Topics.Lives].Match(last.Text).Groups["lives"].Value.Split(',').ToHashSet();
         foreach (var node in truth.Nodes)
-            if (truth.ViewOf(node) is { } view
-                && published.SetEquals(
-                    view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
-                return false;
+        {
+            if (truth.ViewOf(node) is not { } view) continue;
+            var members = view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}");
+            if (published.SetEquals(members)) return false;
+        }
+
         return true;
     }
 
+    /// <summary>Checks the answer to one read.</summary>
     /// <returns>The violation, as text that continues a sentence about the reader; null if there is none.</returns>
     public string? Judge(ReadEvents read, EventsTold response)
     {
@@ -48,6 +54,7 @@ internal sealed class ClusterLines(ITruth truth)
             if (Judge(read.Topic, next) is { } wrong) return wrong;
         }
 
+        // Each number in the range that the answer covers must be either delivered or reported as lost.
         return response.Last - read.After > response.Lost + (ulong)response.Events.Count
             ? $"misses an event of '{read.Topic}' after number {read.After}"
             : null;
@@ -60,6 +67,7 @@ internal sealed class ClusterLines(ITruth truth)
         || ((one with { Node = "" } == other || other with { Node = "" } == one)
             && RemovedPublisherExemption.Excuses(truth, one.Node + other.Node));
 
+    /// <summary>Compares an event with earlier reports of it or, if new, with its schema and predecessor.</summary>
     private string? Judge(string topic, EventTold published)
     {
         var isNew = _events.TryAdd((topic, published.Number), published);
@@ -70,13 +78,19 @@ internal sealed class ClusterLines(ITruth truth)
         if (published.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)
             return $"is told '{line}', which has not the schema of '{topic}'";
         if (!_events.TryGetValue((topic, published.Number - 1), out var before)) return null;
-        var isStale = topic == Topics.Membership
-            ? ViewOf(published).CompareTo(ViewOf(before)) <= 0
-            : topic == Topics.Lives
-                && published.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
+        var isStale = IsStaleSuccessor(topic, published, before);
         return isStale ? $"is told '{published.Text}' after '{before.Text}'" : null;
     }
 
+    /// <summary>Whether an event has no later view than its predecessor, or the same set of incarnations.</summary>
+    private static bool IsStaleSuccessor(string topic, EventTold published, EventTold before)
+    {
+        if (topic == Topics.Membership) return ViewOf(published).CompareTo(ViewOf(before)) <= 0;
+        return topic == Topics.Lives
+            && published.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
+    }
+
+    /// <summary>Parses the view id of a membership event, which has the form EPOCH.FOUNDER.</summary>
     private static (ulong Epoch, int Founder) ViewOf(EventTold published)
     {
         var parts = Schemas[Topics.Membership].Match(published.Text).Groups["view"].Value.Split('.');

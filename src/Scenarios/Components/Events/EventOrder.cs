@@ -24,16 +24,23 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
 
     protected override bool WaitsForQuorum => true;
 
-    protected override string? Awaited(User client) => client.Asked is not ReadEvents { Subjects: [] } read ? null : (
-        from place in read.Places
-        where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
-            || _cluster.LacksIncarnations(read)
-        select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
+    /// <summary>Names an existing event that an unfiltered read still waits for; null if there is none.</summary>
+    protected override string? Awaited(User client)
+    {
+        if (client.Asked is not ReadEvents { Subjects: [] } read) return null;
+        var dueEvents =
+            from place in read.Places
+            where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
+                || _cluster.LacksIncarnations(read)
+            select $"event {place.After + 1} of '{place.Topic}'";
+        return dueEvents.FirstOrDefault();
+    }
 
     protected override string? Judge(User client, Message what)
     {
         var asked = client.Asked;
         client.Asked = what as ClientRequest;
+        // A successful change returns a number: that of the published event, or the position of the cursor.
         var done = what is StateChanged { Result: (StateOutcome.Done, var made, _) } ? made : default(ulong?);
         if (what is PublishEvent update) _published[update.Text] = update;
         if (what is UseTopic open) client.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
@@ -57,6 +64,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         }
     }
 
+    /// <summary>Records an event's number, and returns a violation if that contradicts an earlier report.</summary>
     private string? Place(string topic, ulong number, string text)
     {
         if (!_published.ContainsKey(text)) return $"is told '{text}', which no client has published";
@@ -68,6 +76,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         return null;
     }
 
+    /// <summary>Checks that a reader of several topics receives events in the order of their ids.</summary>
     private string? JudgeOrder(User client, EventsTold response)
     {
         foreach (var next in response.Events)
@@ -80,6 +89,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         return null;
     }
 
+    /// <summary>Checks that an answer has the events that pass its filter, in order, or reports them as lost.</summary>
     private string? Judge(ReadEvents read, EventsTold response)
     {
         var next = 0;
@@ -96,6 +106,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
             var isWanted = read.Subjects is [] || (known is not null && read.Subjects.Contains(known.Subject));
             if (isReported && !isWanted) return $"is told event {number} of '{read.Topic}' against its filter";
             if (isReported || !isWanted) continue;
+            // An event may be lost only if it has a retention time or its topic may be full, and the answer counts it.
             var isKept = known is { Retention: null } && _published.Count <= Topics.MaxEvents;
             skipped++;
             if (isKept || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
@@ -106,6 +117,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
             : null;
     }
 
+    /// <summary>What the checker knows about one client.</summary>
     internal sealed class User
     {
         /// <summary>The request that has no answer yet.</summary>

@@ -7,10 +7,13 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class EventsTestbed
 {
+    /// <summary>The workload of clients that publish and read events.</summary>
     public static WorkloadKind Users { get; } = new("events");
 
+    /// <summary>The workload of clients that read the cluster's built-in topics.</summary>
     public static WorkloadKind ClusterReaders { get; } = new("cluster-topics");
 
+    /// <summary>The invariant S9, which <see cref="EventOrder"/> checks.</summary>
     public static Promise Order { get; } = new(
         "S9",
         "event-order",

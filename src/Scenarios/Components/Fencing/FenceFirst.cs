@@ -46,6 +46,10 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
             : $"{resource.Id} is promoted, while {others} other instances may still be, with the power on";
     }
 
+    /// <summary>
+    /// Checks the starts or promotions that have just begun. Each is a violation if the other nodes that may still be
+    /// active already reach the limit. The two verbs are for the message.
+    /// </summary>
     private string? Find(Resource resource, ResourceTruth its, int most, string does, string may)
     {
         for (var i = 0; i < its.Starting.Count; i++)
@@ -53,8 +57,8 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
             var (node, others) = its.Starting[i];
             IsExercised = true;
             if (others.Count < most) continue;
-            if (its == truth.Promotion(resource.Index)
-                && SwitchoverWithoutStopExemption.Excuses(truth, resource, others + node)) continue;
+            var isPromotion = its == truth.Promotion(resource.Index);
+            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, others + node)) continue;
             return $"{truth.Cluster.NameOf(node)} {does} {resource.Id}, which "
                 + $"{truth.Cluster.NamesOf(others)} may still {may}, with the power on";
         }

@@ -8,6 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class FencingFeatures
 {
+    /// <summary>The names of the features that cannot work without fencing.</summary>
     private static readonly string[] NeedFencing = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
 
     /// <summary>The features with which a node can drop out of the view while its resources keep running.</summary>
@@ -17,6 +18,7 @@ internal static class FencingFeatures
         "a burst of faults", "a firewall that rejects", "a node that cannot follow a change",
     ];
 
+    /// <summary>The kinds of fencing, of which a run gets at most one. The first must be "no fencing".</summary>
     private static readonly Feature[] Kinds =
     [
         new("no fencing", OneIn: 20, draft =>
@@ -160,6 +162,7 @@ internal static class FencingFeatures
         },
     ];
 
+    /// <summary>The names of the features that need fencing, or configure a kind of it.</summary>
     private static string[] WithFencing =>
         [.. NeedFencing, "startup-fencing", .. Kinds.Skip(1).Select(each => each.Name)];
 
@@ -210,6 +213,7 @@ internal static class FencingFeatures
     private static void ChangeDevice(Draft draft)
     {
         if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var last] devices) return;
+        // The timeout must fit the token, so it is longer if the token is long.
         var change = $"timeout: {(draft.Get("timing", "token") == "5s" ? 80 : 40)}s";
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
         if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
@@ -229,6 +233,7 @@ internal static class FencingFeatures
     private static string Timeout(Draft draft) =>
         $"{WatchdogTimes.LeastTokens * (draft.Get("timing", "token") == "5s" ? 5 : 2)}s";
 
+    /// <summary>Replaces all fence devices. In a pair one node gets a delay, which decides a fencing race.</summary>
     private static void Use(Draft draft, params string[] devices)
     {
         draft.Set("fencing", "[]");

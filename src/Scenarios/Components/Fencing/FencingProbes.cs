@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The coverage probes for the paths that fencing can take.</summary>
+/// <summary>
+/// The coverage probes for the paths that fencing can take. A probe counts how often test runs reach the event that
+/// its text describes.
+/// </summary>
 public static class FencingProbes
 {
     public static Probe KnownOff { get; } = new("fencing: a node became known off");

@@ -8,6 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class FencingTestbed
 {
+    /// <summary>The invariant S2: a lost node is off before its resources are recovered elsewhere.</summary>
     public static Promise FenceFirst { get; } = new(
         "S2",
         "fence-before-takeover",
@@ -20,6 +21,7 @@ public static class FencingTestbed
         Exemptions = [SwitchoverWithoutStopExemption.Definition],
     };
 
+    /// <summary>The invariant L2: no node is fenced, and no resource is stopped, without need.</summary>
     public static Promise Thrifty { get; } = new(
         "L2",
         "no-needless-fencing",

@@ -5,14 +5,21 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L2: no node is fenced without need. There are three kinds of needless fencing. The first is a request to
-/// fence a node that has long been healthy, has had no failure, and whose links to a majority are at least as good as
-/// the majority's own. The second is to keep requesting the fencing of a node that was reported off and has not been on
-/// since. The third is two nodes fencing each other. One repetition of a request, until it is answered, is allowed: the
-/// proof may have become invalid when the requester learned that another member had agreed with a later incarnation of
-/// the target. Each further repetition needs a view that knows of a still later incarnation.
-/// <see cref="NeedlessStops"/> checks the rest of the invariant.
+/// Checks L2: no node is fenced without need. <see cref="NeedlessStops"/> checks the rest of the invariant.
 /// </summary>
+/// <remarks>
+/// <para>
+/// There are three kinds of needless fencing. The first is a request to fence a node that has long been healthy, has
+/// had no failure, and whose links to a majority are at least as good as the majority's own. The second is to keep
+/// requesting the fencing of a node that was reported off and has not been on since. The third is two nodes fencing
+/// each other.
+/// </para>
+/// <para>
+/// One repetition of a request, until it is answered, is allowed: the proof may have become invalid when the requester
+/// learned that another member had agreed with a later incarnation of the target. Each further repetition needs a view
+/// that knows of a still later incarnation.
+/// </para>
+/// </remarks>
 internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 {
     // By requester: the targets that were reported off to it, those that it is fencing again nevertheless, and those
@@ -65,6 +72,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         _ => null,
     };
 
+    /// <summary>Checks a fencing request: whether it repeats an answered one, and whether it has a cause.</summary>
     private string? OnAsked(FencingEntry entry)
     {
         var by = truth.Cluster.NameOf(entry.By);
@@ -81,6 +89,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
             return $"{by} has {target} fenced again and again, though it was told that {target} is off";
         if (isRepeated) _repeating[entry.By.Index] += entry.Target;
 
+        // An operator's command, the no-quorum policy or a failure on the target justifies the request.
         if (truth.IsOrderedFenced(entry.Target)) return null;
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
         if ((fencesItself && !truth.Quorate(entry.By)) || _causes.CallsForFencing(entry.Target)) return null;
@@ -96,8 +105,10 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
             if (!wasFaultless || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)) return null;
             return $"{by} has {target} fenced, which had no fault, while too few others were running";
         }
-        if (_lossy.Excuses(entry.Target) || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
-            || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt)) return null;
+        var isExempt = _lossy.Excuses(entry.Target)
+            || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
+            || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt);
+        if (isExempt) return null;
         return $"{by} has {target} fenced, which is healthy and has good links, and had nothing failed";
     }
 
@@ -105,7 +116,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// Returns the time as of which a fencing request is judged. That is normally the time of the decision, because the
     /// request may wait for a delay, a heuristic or an earlier level while the target stays out of the view. This
     /// applies once per device, and a repetition counts as a new decision
-    /// (a-delayed-fencing-is-judged-as-of-its-decision).
+    /// (scenario <c>a-delayed-fencing-is-judged-as-of-its-decision</c>).
     /// </summary>
     private long DecidedAt(FencingEntry entry)
     {
@@ -127,11 +138,15 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 
     /// <summary>
     /// Returns whether the node has quorum alone, through <c>two-node</c>, its votes or a tie-breaker. Its waiting
-    /// would then not help a peer that lacks quorum (a-node-with-most-votes-and-no-carrier-waits-and-then-fences).
+    /// would then not help a peer that lacks quorum
+    /// (scenario <c>a-node-with-most-votes-and-no-carrier-waits-and-then-fences</c>).
     /// </summary>
-    private bool HasQuorumAlone(NodeId node) => truth.Cluster.Quorum.TwoNode
-        || 2 * truth.Cluster.Nodes[node.Index].Votes > truth.Cluster.Nodes.Sum(each => each.Votes)
-        || (truth.Cluster.Quorum.Witness is null && (truth.ViewOf(node)?.Nodes - truth.RemoteNodes)?.Count == 1);
+    private bool HasQuorumAlone(NodeId node)
+    {
+        if (truth.Cluster.Quorum.TwoNode) return true;
+        if (2 * truth.Cluster.Nodes[node.Index].Votes > truth.Cluster.Nodes.Sum(each => each.Votes)) return true;
+        return truth.Cluster.Quorum.Witness is null && (truth.ViewOf(node)?.Nodes - truth.RemoteNodes)?.Count == 1;
+    }
 
     /// <summary>
     /// Describes a fault that the node can detect itself, and that obliges it to let a healthy peer win; null if it has
@@ -145,6 +160,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 
     private bool IsInView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
 
+    /// <summary>Checks a power cut: its requester must have no defect, and must not be fenced by its target.</summary>
     private string? OnCut(FencingEntry entry)
     {
         var by = entry.By.Index;
@@ -164,6 +180,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         return mutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
     }
 
+    /// <summary>Records the outcome that a requester has learned. This is never a violation.</summary>
     private string? OnReported(FencingEntry entry)
     {
         var by = entry.By.Index;

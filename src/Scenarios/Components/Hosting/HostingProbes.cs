@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The coverage probes for a daemon that is paused, gives up or leaves.</summary>
+/// <summary>
+/// The coverage probes for a daemon that is paused, gives up or leaves. A probe counts how often test runs reach the
+/// event that its text describes.
+/// </summary>
 public static class HostingProbes
 {
     public static Probe Paused { get; } = new("host: went on after a pause");

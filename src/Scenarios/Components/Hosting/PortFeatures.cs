@@ -36,9 +36,11 @@ internal static class PortFeatures
         {
             draft.AddStep($"at: 6s, for: 10s..30s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: config-stall}}");
             // Change a non-vital setting, or a vital one that moves no resource.
-            var setting = (draft.Cluster.Find("properties") as YamlMapping)?.Find("node-health-strategy") is null
-                ? draft.OneOf("batch-limit=4", "node-health-strategy=migrate-on-red")
-                : "batch-limit=4";
+            var hasHealthStrategy =
+                (draft.Cluster.Find("properties") as YamlMapping)?.Find("node-health-strategy") is not null;
+            var setting = hasHealthStrategy
+                ? "batch-limit=4"
+                : draft.OneOf("batch-limit=4", "node-health-strategy=migrate-on-red");
             draft.AddStep($"at: 7s..9s, edit: property set {setting}");
         })
         {
@@ -79,9 +81,11 @@ internal static class PortFeatures
         },
     ];
 
+    /// <summary>Picks where a fault applies: any one node, one member, or all nodes.</summary>
     private static string DrawNodes(Draft draft) =>
         draft.OneOf(draft.OneOf(draft.Nodes), draft.OneOf(draft.Members), "all");
 
+    /// <summary>Adds a fault to each fence device that uses a watchdog, or to each that does not.</summary>
     private static void BreakDevices(Draft draft, bool isWatchdog, string when, string how)
     {
         var from = DrawNodes(draft);
@@ -99,6 +103,7 @@ internal static class PortFeatures
     /// </summary>
     private static void AddUnstartableAgent(Draft draft)
     {
+        // The ids of single resources and of group members, except those in clones and bundles.
         string[] resources =
         [
             .. from each in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()

@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariant, workload, coverage probes and facts for the locks that clients hold.</summary>
 public static class LocksTestbed
 {
+    /// <summary>The invariant S7, which <see cref="LockExclusion"/> checks.</summary>
     public static Promise Exclusion { get; } = new(
         "S7",
         "lock-exclusion",

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The coverage probes for the kinds of view that get installed.</summary>
+/// <summary>
+/// The coverage probes for the kinds of view that get installed. A probe counts how often test runs reach the event
+/// that its text describes.
+/// </summary>
 public static class MembershipProbes
 {
     public static Probe ViewOfAll { get; } = new("membership: a view of all nodes");

@@ -5,6 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariant, metrics and facts about views and their coordinators.</summary>
 public static class MembershipTestbed
 {
+    /// <summary>The invariant S4: nodes that install a view with the same id agree on its members.</summary>
     public static Promise ViewAgreement { get; } = new(
         "S4",
         "view-agreement",

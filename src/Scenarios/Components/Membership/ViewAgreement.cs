@@ -4,13 +4,20 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S4. Nodes that install the same view id install the same members in the same order. A view contains the node
-/// that installs it. The view ids that a node installs only grow, even across crashes. A node with an empty disk starts
-/// counting again, so a view is identified by its id together with its founder's disk. A view contains each member in
-/// an incarnation that the members have agreed on, which invalidates what was known about earlier incarnations. The
-/// protocol level of a node's views never decreases, and every configured node that has shared quorum with the members
-/// supports it.
+/// Checks S4, the agreement on views. Nodes that install the same view id install the same members in the same order.
+/// A view contains the node that installs it. The view ids that a node installs only grow, even across crashes.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A node with an empty disk starts counting again, so a view is identified by its id together with its founder's disk.
+/// A view contains each member in an incarnation that the members have agreed on, which invalidates what was known
+/// about earlier incarnations.
+/// </para>
+/// <para>
+/// The protocol level of a node's views never decreases, and every configured node that has shared quorum with the
+/// members supports it.
+/// </para>
+/// </remarks>
 internal sealed class ViewAgreement(ITruth truth) : IChecker
 {
     /// <summary>
@@ -52,6 +59,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         var disk = DiskOf(node, view);
         if (_disks[node.Index] != disk)
         {
+            // The node's disk was replaced, so it cannot remember its earlier views.
             last = ViewId.None;
             _levels[node.Index] = 0;
         }
@@ -83,6 +91,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
             : $"{name} installs {view}, another installed {known}";
     }
 
+    /// <summary>Checks that the node's protocol level has not decreased, and that the other nodes support it.</summary>
     private string? JudgeLevel(NodeId node, View view)
     {
         ref var last = ref _levels[node.Index];
@@ -97,9 +106,11 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Whether the node is outside the view, and an exemption lets the view exceed its level.</summary>
     private bool IsLost(NodeId node, View view) => !view.Nodes.Contains(node)
         && (BeforeLevel3Exemption.ExcusesLevel(truth, view)
             || FoundedAnewExemption.ExcusesLevel(truth, view, node, _foundedAt));
 
+    /// <summary>Returns the number of the disk that the member had in its incarnation in this view.</summary>
     private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

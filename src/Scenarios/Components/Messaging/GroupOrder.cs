@@ -60,6 +60,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
         return _judge.Offences is [var offence, ..] ? $"{offence.Sentence} ({offence.Rule})" : null;
     }
 
+    /// <summary>Records a delivery, and returns a violation unless its number is its sender's highest yet.</summary>
     private string? Receive(string hearer, GroupItem item)
     {
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
@@ -72,6 +73,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                 + $"to {last} before ({DeliveryRules.NoDuplication})";
     }
 
+    /// <summary>Reports a node's new view to the judge, after the end of its previous incarnation, if any.</summary>
     private void Begin(NodeId node, OrderBegun begun)
     {
         var view = begun.View;
@@ -94,6 +96,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     /// </summary>
     private (string Name, string Content) Format(GroupItem item)
     {
+        // Each item has one slot in the cache, and a collision only replaces the entry.
         ref var known = ref Recent[(item.Number * 8 + item.From.Node.Index) % (ulong)Recent.Length];
         if (known.Item != item)
             known = (item, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}",

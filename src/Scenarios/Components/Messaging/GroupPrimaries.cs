@@ -9,7 +9,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
 {
+    // Which node has reported which primary.
     private readonly HashSet<(string Group, ulong Number, NodeId Node)> _formed = [];
+
+    // By group: its primaries by number.
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _groups =
         new(StringComparer.Ordinal);
 
@@ -39,6 +42,7 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
             primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key));
         if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, same.Nodes))
         {
+            // The reuse is exempt, so the sequence starts again at this number.
             foreach (var lost in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(lost);
             _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
         }
@@ -55,8 +59,9 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
         foreach (var (number, other) in primaries)
         {
             var (earlier, later) = number < primary.Number ? (other, primary) : (primary, other);
-            if (number == primary.Number || primaries.Keys.Any(each => each > earlier.Number && each < later.Number))
-                continue;
+            if (number == primary.Number) continue;
+            var areAdjacent = !primaries.Keys.Any(each => each > earlier.Number && each < later.Number);
+            if (!areAdjacent) continue;
             if (!earlier.IsContinuedBy(later.Nodes))
                 return $"has the primary {NamesOf(later)} after {NamesOf(earlier)}, which may still act";
         }

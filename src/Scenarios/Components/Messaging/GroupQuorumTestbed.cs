@@ -5,8 +5,10 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariant and workload for the quorum state that members of process groups receive.</summary>
 public static class GroupQuorumTestbed
 {
+    /// <summary>The workload of clients that join groups with each kind of quorum rule.</summary>
     public static WorkloadKind Members { get; } = new("quorum-members");
 
+    /// <summary>The invariant L4, which <see cref="QuorumOfMembers"/> checks.</summary>
     public static Promise Told { get; } = new(
         "L4",
         "group-quorum-told",

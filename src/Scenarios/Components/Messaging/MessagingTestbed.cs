@@ -5,6 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariants, workload and coverage probes for messaging in process groups.</summary>
 public static class MessagingTestbed
 {
+    /// <summary>The invariant S5: members of a group receive the same messages in the same order.</summary>
     public static Promise GroupOrder { get; } = new(
         "S5",
         "group-order",
@@ -17,6 +18,7 @@ public static class MessagingTestbed
         WhyUnknown = "the reports of the nodes do not name what is said in groups",
     };
 
+    /// <summary>The invariant S3b: at most one partition is the primary of a process group.</summary>
     public static Promise GroupPrimaries { get; } = new(
         "S3b",
         "group-quorum",

@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class PrimaryHistory(IExactTruth truth)
 {
+    // By group: all primaries that were attempted, and the formed one with the highest number.
     private readonly Dictionary<string, List<GroupPrimary>> _tried = [];
     private readonly Dictionary<string, GroupPrimary> _last = [];
 
@@ -18,6 +19,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.
     private NodeSet _newcomers;
 
+    /// <summary>Records the views and primaries of the latest step.</summary>
     /// <returns>True if a view or a primary is new.</returns>
     public bool Check()
     {
@@ -72,6 +74,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// </summary>
     private bool MustForm(string group, NodeSet nodes)
     {
+        // An intact node still has its first disk, so it has forgotten nothing. A remembering node still has the disk
+        // on which it last saw a primary formed.
         var known = 0UL;
         var intact = NodeSet.Empty;
         var remembering = NodeSet.Empty;
@@ -86,18 +90,24 @@ internal sealed class PrimaryHistory(IExactTruth truth)
 
         var voters = truth.Cluster.MemberNodes;
         // If no primary is known, the first one needs a majority of the configured nodes.
-        if (known == 0 && !(hasSameNodes && IsMajority(nodes == voters ? nodes : intact, voters))) return false;
+        if (known == 0)
+        {
+            var firstVoters = nodes == voters ? nodes : intact;
+            if (!hasSameNodes || !IsMajority(firstVoters, voters)) return false;
+        }
+
         return (_tried.GetValueOrDefault(group) ?? [])
             .TrueForAll(tried => tried.Number < known || IsMajority(intact | remembering, tried.Nodes));
     }
 
     /// <summary>
-    /// Returns whether <c>some</c> is a majority of <c>all</c>; the lowest node breaks a tie. This does not use Core's
-    /// rule, because that rule is under test.
+    /// Returns whether <paramref name="some"/> is a majority of <paramref name="all"/>; the lowest node breaks a tie.
+    /// This does not use Core's rule, because that rule is under test.
     /// </summary>
     private static bool IsMajority(NodeSet some, NodeSet all) =>
         2 * (some & all).Count + (some.Contains(all.Lowest) ? 1 : 0) > all.Count;
 
+    /// <summary>Returns the number of the node's current disk, counted from zero; -1 if it has no view.</summary>
     private int DiskOf(NodeId node) =>
         truth.ViewOf(node) is { } view ? truth.DiskOf(node, view.IncarnationOf(node)) : -1;
 }

@@ -11,15 +11,18 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 {
-    /// <summary>How long a difference may last, in units of <c>join</c>: a message may be lost four times.</summary>
+    /// <summary>
+    /// How long a difference may last, in multiples of the <c>join</c> interval: a message may be lost four times.
+    /// </summary>
     private const int Timeout = 40;
 
     /// <summary>
-    /// The extra time after a link fault, in units of <c>join</c>. The link may back off twice for its longest pause,
-    /// which is 32.
+    /// The extra time after a link fault, in multiples of the <c>join</c> interval. The link may back off twice for its
+    /// longest pause, which is 32 intervals.
     /// </summary>
     private const int Recovery = 64;
 
+    // The clients that have asked to join a group, keyed by the object that identifies each in its reports.
     private readonly OrderedDictionary<object, Member> _members = [];
     private readonly PrimaryHistory _primaries = new(truth);
     private List<Difference> _differences = [];
@@ -60,6 +63,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         return true;
     }
 
+    /// <summary>Finds the first member with a wrong quorum state, for each group in each view.</summary>
     private IEnumerable<Difference> FindDifferences()
     {
         var sides = _members.Values.Where(member => member.IsIn)
@@ -81,10 +85,12 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.ReportedQuorum is not null))
                 due ??= true;
             if (side.FirstOrDefault(member => member.ReportedQuorum != due) is not { } wrong) continue;
-            yield return _differences.Find(
-                    old => (old.Member, old.View.Id, old.Nodes, old.Due, old.OpenRule)
-                        == (wrong, view.Id, nodes, due, openRule))
-                ?? new Difference(wrong, view, nodes, due, openRule);
+
+            // Reuse a known difference, so that it keeps the time since which it has lasted.
+            var existing = _differences.Find(
+                old => (old.Member, old.View.Id, old.Nodes, old.Due, old.OpenRule)
+                    == (wrong, view.Id, nodes, due, openRule));
+            yield return existing ?? new Difference(wrong, view, nodes, due, openRule);
         }
     }
 
@@ -105,6 +111,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         };
     }
 
+    /// <summary>Whether a difference has lasted too long, allowing extra time after a recent fault.</summary>
     private bool IsOverdue(View view, long since)
     {
         var (token, consensus, join) = truth.Cluster.Timing;
@@ -115,6 +122,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         return truth.Now - faultyAt > recovery + Timeout * join.Ticks;
     }
 
+    /// <summary>Whether all members are healthy, have installed this view, and reach each other.</summary>
     private bool IsCalm(View view)
     {
         foreach (var node in view.Nodes)
@@ -141,6 +149,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         null => "nothing",
     };
 
+    /// <summary>What the checker knows about one client in a group.</summary>
     private sealed class Member(NodeId node, JoinGroup join)
     {
         public NodeId Node => node;
@@ -156,6 +165,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     /// <summary>A member whose quorum state differs from the expected one.</summary>
     /// <param name="Nodes">The nodes of the view that have members of the group.</param>
+    /// <param name="Due">The expected quorum state; null if the member should have received none.</param>
     /// <param name="OpenRule">
     /// The group's rule, if it allows either answer and all members were told "no"; else null.
     /// </param>

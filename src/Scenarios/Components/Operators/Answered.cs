@@ -27,6 +27,7 @@ internal sealed class Answered(ITruth truth) : IChecker
 
     public string? Look()
     {
+        // Only the simulator can check this part of the invariant. Other worlds report just the wrong answers.
         const string Part = "that no command is carried out twice, and that each election ends";
         if (truth.ExactFor(Part, isNeeded: truth.HasRequests) is not { } exact) return truth.WrongAnswer;
         _entries ??= new VacantEntries(exact);
@@ -57,6 +58,7 @@ internal sealed class Answered(ITruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Whether an exemption allows this coordinator to execute a completed command again.</summary>
     private bool MayRepeat(NodeId coordinator, bool isLeftBehind)
     {
         if (isLeftBehind) return StaleDecisionExemption.ExcusesEarlierView(truth, isInEarlierView: true);
