@@ -21,6 +21,7 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IInspected
 {
+    /// <summary>Declares the messages, records and events of both components, and how a node creates them.</summary>
     public static ComponentKind Kind { get; } = new("manager", "coordinator", Family: 7)
     {
         Interface = typeof(IManager),
@@ -85,7 +86,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     public bool IsCoordinator => _manager.View.IsCoordinator;
 
-    /// <summary>This node was asked to leave.</summary>
+    /// <summary>Whether this node was asked to leave the cluster.</summary>
     public bool IsLeaving => _manager.IsLeaving;
 
     bool IPlanningManager.HasLeft => _manager.HasLeft;
@@ -122,6 +123,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
 
     ManagerView IPlanningManager.View => _manager.View;
 
+    /// <inheritdoc/>
     public bool KnowsAll => Overview.IsWhole;
 
     ClusterOverview IPlanningManager.Overview => Overview;
@@ -141,21 +143,31 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
     public string WhyNotRunning(int group) => Overview.WhyNotRunning(Configuration.Groups[group]);
 
+    /// <inheritdoc/>
     public string WhyNotAsWanted(int group) => Overview.WhyNotAsWanted(Configuration.Groups[group]);
 
+    /// <inheritdoc/>
     public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.WeighPlaces(Configuration.Groups[group]);
 
+    /// <summary>
+    /// Predicts by a dry run the actions that an operator's command would cause. <paramref name="subject"/> is the index
+    /// of the resource or group, and is ignored for a command on a node. Like all predictions here, it returns null
+    /// while this node has no complete overview of the cluster.
+    /// </summary>
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
-        Foresee(command, node, command.Subject switch
-        {
-            OperatorSubject.Node => "",
-            OperatorSubject.Resource => Configuration.Resources[subject].Id,
-            _ => Configuration.Groups[subject].Id,
-        });
+        Foresee(command, node, GetSubjectId(command, subject));
+
+    private string GetSubjectId(OperatorActionKind command, int subject) => command.Subject switch
+    {
+        OperatorSubject.Node => "",
+        OperatorSubject.Resource => Configuration.Resources[subject].Id,
+        _ => Configuration.Groups[subject].Id,
+    };
 
     internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
         Overview.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
 
+    /// <summary>Predicts the nodes that would be fenced, and the actions, if the ticket had the given state.</summary>
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state)
     {
         if (Overview.Now is not { } now) return null;
@@ -163,9 +175,11 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
         return (run.Fenced, run.Actions);
     }
 
+    /// <summary>Predicts the actions that would follow if the node were fenced.</summary>
     public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
         Overview.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
 
+    /// <summary>Predicts what a change to the configuration <paramref name="next"/> would cause.</summary>
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
         Overview.Now is { } now

@@ -2,12 +2,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What the coordinator should do in a situation, and for each group what keeps it from running.</summary>
+/// <summary>
+/// The result of the <see cref="Planner"/>: the actions that the coordinator should order now, the nodes to fence, and
+/// for each resource group the obstacle that keeps it from running.
+/// </summary>
 public sealed class Plan(int groups)
 {
     // Survives Clear, because its schedule may still be valid for the next plan.
     private ScheduledPlan? _lastScheduled;
 
+    /// <summary>The resource actions that may be ordered now.</summary>
     public List<PlannedAction> Actions { get; } = [];
 
     /// <summary>Nodes to be fenced.</summary>
@@ -26,12 +30,13 @@ public sealed class Plan(int groups)
     /// </summary>
     internal NodeSet Spared { get; set; }
 
+    /// <summary>By group index: what keeps the group from running.</summary>
     public Obstacle[] Obstacles { get; } = new Obstacle[groups];
 
     /// <summary>By group: the node on which the plan places it; null for none.</summary>
     public NodeId?[] Targets { get; } = new NodeId?[groups];
 
-    /// <summary>Null where there is nothing to schedule yet.</summary>
+    /// <summary>The schedule behind this plan. Null while quorum, reports or the cluster state are missing.</summary>
     internal ScheduledPlan? Scheduled { get; private set; }
 
     internal Losses Losses => new(Fence, NotKnownOff, Spared);
@@ -54,6 +59,7 @@ public sealed class Plan(int groups)
         Array.Clear(Targets);
     }
 
+    /// <summary>Fills in the actions, targets and obstacles from a schedule for the situation.</summary>
     internal void Schedule(in Situation situation)
     {
         Invariant.That(Scheduled is null && Actions.Count == 0);
@@ -66,6 +72,7 @@ public sealed class Plan(int groups)
     public void Block(Obstacle obstacle) => Array.Fill(Obstacles, obstacle);
 
     /// <summary>Whether there is nothing to do now, and no temporary obstacle to wait for.</summary>
-    public bool IsSettled => Actions.Count == 0 && (Fence | (NotKnownOff - Spared)).IsEmpty
+    public bool IsSettled => Actions.Count == 0
+        && (Fence | (NotKnownOff - Spared)).IsEmpty
         && !Array.Exists(Obstacles, obstacle => obstacle.IsPassing);
 }

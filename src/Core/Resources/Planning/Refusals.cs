@@ -5,14 +5,18 @@ namespace Ocf.Resources;
 /// <summary>Explains to operators, node by node, why a group may not run. Each call computes a schedule.</summary>
 public static class Refusals
 {
+    /// <summary>Explains why the group cannot run on any node.</summary>
     public static string Describe(in Situation situation, ResourceGroup group) =>
         Explanations.Of(situation).WhyNowhere(group);
 
-    /// <summary>Why a group runs in one place although an operator moved it to another.</summary>
+    /// <summary>
+    /// Explains why a group runs on <paramref name="place"/> although an operator moved it to
+    /// <paramref name="wanted"/>.
+    /// </summary>
     public static string DescribeMove(in Situation situation, ResourceGroup group, NodeId place, NodeId wanted) =>
         Explanations.Of(situation).WhyNotMoved(group, place, wanted);
 
-    /// <summary>Null if nothing keeps the group from the node.</summary>
+    /// <summary>Explains what keeps the group from the node. Returns null if nothing does.</summary>
     public static string? Reason(in Situation situation, ResourceGroup group, NodeId node) =>
         Explanations.Of(situation).BanOn(group, node);
 }

@@ -9,10 +9,16 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// Constraints can demand the opposite order. To avoid a deadlock, most steps wait only while some other step is due or
-/// under way that may lead to what they wait for.
+/// under way that may lead to what they wait for. A rival is a resource or role that is anti-colocated with another.
+/// The hyphenated names in parentheses are the scenarios that test each rule.
 /// </remarks>
 internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan plan)
 {
+    // The ranks that RankOf returns.
+    private const int NoWaitRank = 0;
+    private const int PrimaryWaitRank = 1;
+    private const int StopWaitRank = 2;
+
     private Situation _situation;
 
     /// <summary>Removes the steps that must wait from the actions that could be ordered now.</summary>
@@ -32,8 +38,10 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
         // (a-promotion-and-its-rival-do-not-wait-for-each-other).
         for (var i = actions.Count - 1; i >= 0; i--)
-            if (RankOf(actions[i]) is > 0 and var rank && MakesProgress(actions[i].Resource, rank))
-                actions.RemoveAt(i);
+        {
+            var rank = RankOf(actions[i]);
+            if (rank > NoWaitRank && MakesProgress(actions[i].Resource, rank)) actions.RemoveAt(i);
+        }
     }
 
     /// <summary>Whether the step must wait even if no other step makes progress.</summary>
@@ -45,13 +53,15 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     }
 
     /// <summary>
-    /// Returns the step's wait rank: 0 if it waits for nothing, 2 for a promotion that waits for a stop or restart, and
-    /// 1 for a step that waits for the choice or the demotion of a primary. If all steps wait, those of the lowest rank
-    /// go first.
+    /// Classifies what the step waits for: nothing, the choice or demotion of a primary, or (for a promotion) a stop or
+    /// restart. If all steps wait, those of the lowest rank go first.
     /// </summary>
-    private int RankOf(in PlannedAction step) =>
-        FollowsStop(step) || FollowsRestart(step) ? 2
-        : FollowsChoice(step) || !DemotionsBefore(step).IsEmpty ? 1 : 0;
+    private int RankOf(in PlannedAction step)
+    {
+        if (FollowsStop(step) || FollowsRestart(step)) return StopWaitRank;
+        if (FollowsChoice(step) || !DemotionsBefore(step).IsEmpty) return PrimaryWaitRank;
+        return NoWaitRank;
+    }
 
     /// <summary>
     /// Whether a step that makes room for a primary must wait until that primary is certain. An instance has no score
@@ -61,13 +71,17 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     private bool FollowsChoice(in PlannedAction step)
     {
         if (step.Action is not (AgentAction.Stop or AgentAction.Expect)) return false;
+        // Expect begins a live migration on its target, so the node being vacated is the peer.
         var node = step.Action == AgentAction.Expect ? step.Peer ?? step.Node : step.Node;
         if (_situation.Table[node, step.Resource].State != ResourceState.Started) return false;
         var yields = false;
         foreach (var rival in model.KeptApart[step.Resource]) yields |= steps.Contain(AgentAction.Start, rival, node);
         foreach (var rival in model.RoleRivals[new StopStep(step.Resource, IsDemotion: false).Index])
             yields |= steps.Contain(AgentAction.Promote, rival.Resource, node);
-        foreach (var group in yields ? model.RelatedGroups[model.Related[step.Resource]] : [])
+        if (!yields) return false;
+
+        // The choice is open while a clone that is to be promoted here still has instances to start elsewhere.
+        foreach (var group in model.RelatedGroups[model.Related[step.Resource]])
             if (steps.Contain(AgentAction.Promote, group.Members[0].Index, node)
                 && !(steps.NodesAwaiting(AgentAction.Start, group.Members[^1].Index) - node).IsEmpty)
                 return true;
@@ -127,7 +141,8 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
                 if (_situation.Table[node, member.Index].Failed?.Action != AgentAction.Start)
                     restarting += node;
         if (IsSoundPrimaryAmong(restarting, step.Resource)) return true;
-        foreach (var other in restarting.IsEmpty ? [] : model.RelatedGroups[model.Related[step.Resource]])
+        if (restarting.IsEmpty) return false;
+        foreach (var other in model.RelatedGroups[model.Related[step.Resource]])
             if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restarting))
                 return true;
         return false;
@@ -172,7 +187,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
             foreach (var member in group.Members)
             foreach (var node in _situation.Members)
                 if (_situation.UnderWay(member.Index, node) is not null
-                    || (rank == 1 && _situation.Table[node, member.Index].IsBeingProbed))
+                    || (rank == PrimaryWaitRank && _situation.Table[node, member.Index].IsBeingProbed))
                     return true;
         }
 

@@ -20,6 +20,9 @@ internal sealed class ScheduledPlan
     /// <summary>With more groups than this, even a short schedule has far more steps due than a node accepts.</summary>
     private const int ManyGroups = 100;
 
+    /// <summary>How many steps beyond the action limit the first window of a queue has.</summary>
+    private const int InitialSpareSteps = 4;
+
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
     private readonly StepRules _rules;
@@ -28,8 +31,8 @@ internal sealed class ScheduledPlan
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
-    // Related resources, which constraints connect, share an entry at the index of the first of them. This one is true
-    // if an action is under way that the schedule does not contain.
+    // Resources are related if constraints connect them. Each set of related resources has one entry, at its lowest
+    // resource index. The entry is true if an action is under way that the schedule does not contain.
     private readonly bool[] _isOvertaken;
 
     // Indexed in the same way: how many copies of the related resources have yet to be probed.
@@ -70,7 +73,7 @@ internal sealed class ScheduledPlan
         _situation = situation;
         _awaitsProbes = LastTargets.AreProvisional(situation);
         _rules.BeginPlan(situation);
-        // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
+        // Most reports change nothing that a schedule depends on. Even under faults, two plans in three reuse it.
         var input = new PlanningInput(_model, situation, _plan.Losses);
         if (_schedule?.Input.IsSameAs(input) != true)
         {
@@ -83,8 +86,12 @@ internal sealed class ScheduledPlan
         for (var i = 0; i < _unprobed.Length; i++)
             _unprobed[_model.Related[i]] += (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
         foreach (var group in _model.Groups)
-            if (group.CloneOptions is null && Schedule.ActiveOn(group.Members[0].Index) is { IsEmpty: false } places)
-                _plan.Targets[group.Index] = places.Lowest;
+        {
+            if (group.CloneOptions is not null) continue;
+            var places = Schedule.ActiveOn(group.Members[0].Index);
+            if (!places.IsEmpty) _plan.Targets[group.Index] = places.Lowest;
+        }
+
         AddNext();
         foreach (var group in _model.Groups) Explain(group);
     }
@@ -105,8 +112,8 @@ internal sealed class ScheduledPlan
         .Concat(_hasBacklog ? group.Members.SelectMany(each => _steps.QueuedFor(each.Index)) : []);
 
     /// <summary>
-    /// Whether a long schedule has advanced since the last call. Such a schedule runs for many token periods, and
-    /// replanning in each would make its cost quadratic in its length.
+    /// Returns whether a long schedule has advanced since the last call, and resets that flag. Such a schedule runs for
+    /// many token periods, and replanning in each would make its cost quadratic in its length.
     /// </summary>
     public bool IsAdvancing()
     {
@@ -125,12 +132,19 @@ internal sealed class ScheduledPlan
         if (!TryFollow(resource, node, before, now)) return false;
         _hasProgressed = true;
         if (before.State == ResourceState.Unknown) _unprobed[_model.Related[resource]]--;
-        // With orphans, use no window: they hold back steps that are due here, and those could fill it.
+        // Use no window while there are orphans, because the due steps that they hold back could fill it.
         if (MayFreeSteps(resource, before.State, now.State)) AddNext(isWindowed: _situation.Orphans.Count == 0);
         else _plan.Actions.RemoveAll(_isUnderWay);
-        // Another group's obstacle changes only if its step has become free, and now waits for a lost node.
-        if (_plan.NotKnownOff.IsEmpty) Explain(_model.GroupOf(resource));
-        else foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
+        // Another group's obstacle changes only if its step has become due, and now waits for a lost node.
+        if (_plan.NotKnownOff.IsEmpty)
+        {
+            Explain(_model.GroupOf(resource));
+        }
+        else
+        {
+            foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
+        }
+
         return true;
     }
 
@@ -154,17 +168,18 @@ internal sealed class ScheduledPlan
         return true;
     }
 
+    /// <summary>Records a state change in the steps. Returns false if the schedule can no longer be trusted.</summary>
     private bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         if (IsHeld(resource) || !_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
         if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
-        // The node may be full for the other instances now, or have room again.
+        // For an instance of a unique clone, the node may now be full for the other instances, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
         // A primary whose clone has lost its roles needs no restart once it is demoted.
         if (before.State == ResourceState.Demoting && !_model.GroupOf(resource).IsPromotable) return false;
-        // Who may be promoted depends on which copies run.
+        // Which copy of a database may be promoted depends on which copies run.
         if (_situation.Databases?[resource] is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.
         return now.State != ResourceState.Started || NodesAwaiting(AgentAction.Promote, resource).IsEmpty;
@@ -197,9 +212,12 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(before != now);
         if (before != ResourceState.Unknown) return !now.IsChanging();
-        return _model.GroupOf(resource) is not { Members: [{ Utilization.Count: 0 }], CloneOptions: null }
-            || _model.RoleRivals.Contains(new StopStep(resource).Index)
-            || _model.KeptApart[resource].Count > 0 || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
+
+        // A probe has ended. Unless it was the last, it matters only to a resource whose placement affects others.
+        var isStandalone = _model.GroupOf(resource) is { Members: [{ Utilization.Count: 0 }], CloneOptions: null }
+            && !_model.RoleRivals.Contains(new StopStep(resource).Index)
+            && _model.KeptApart[resource].Count == 0;
+        return !isStandalone || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
     }
 
     /// <summary>
@@ -212,7 +230,8 @@ internal sealed class ScheduledPlan
         var limit = _situation.Configuration.Properties.NodeActionLimit;
         // The window is the limit plus some spare steps. It grows if the checks below remove as many steps as are
         // spare.
-        for (long spare = isWindowed ? 4 : int.MaxValue;;)
+        long spare = isWindowed ? InitialSpareSteps : int.MaxValue;
+        while (true)
         {
             _plan.Actions.Clear();
             _hasBacklog = _steps.AddNext(_plan.Actions, limit + spare);
@@ -222,13 +241,15 @@ internal sealed class ScheduledPlan
             _plan.Actions.RemoveAll(_mustWait);
             if (_steps.HaveStops) _model.Restarts.Delay(_plan.Actions, _model, _situation);
             _roles.Delay(_situation, awaitsOthers: _awaitsProbes || _hasBacklog);
-            if (offered - _plan.Actions.Count < spare) return;
-            spare = 2L * (offered - _plan.Actions.Count);
+            var removedCount = offered - _plan.Actions.Count;
+            if (removedCount < spare) return;
+            spare = 2L * removedCount;
         }
     }
 
     /// <summary>
-    /// Whether due steps are queued by node. A backlog can delay a promotion, which only a long schedule is worth.
+    /// Whether due steps are queued by node. A backlog can delay a promotion, so a schedule with a promotion uses queues
+    /// only if it is long.
     /// </summary>
     private bool UsesQueues() => Schedule.Steps.Length > ManySteps || (_model.Groups.Length > ManyGroups
         && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote));
@@ -242,7 +263,8 @@ internal sealed class ScheduledPlan
         var group = _model.GroupOf(step.Resource);
         var isStop = step.Action == AgentAction.Stop;
         if (group.CloneOptions is not null) return 0;
-        if (isStop ? _model.Restarts.Concerns(group) : step.Action != AgentAction.Start) return 0;
+        var isQueueable = isStop ? !_model.Restarts.Concerns(group) : step.Action == AgentAction.Start;
+        if (!isQueueable) return 0;
         foreach (var member in group.Members)
             if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
                 return 0;
@@ -255,6 +277,7 @@ internal sealed class ScheduledPlan
         var related = _model.Related[step.Resource];
         Invariant.That(related <= step.Resource);
         if (_isOvertaken[related] || PlacementLock.Delays(_model.GroupOf(step.Resource), _situation)) return false;
+        // While the targets are provisional, only a group that has been placed before may start.
         if (step.Action == AgentAction.Start && _awaitsProbes
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
         // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
@@ -282,9 +305,13 @@ internal sealed class ScheduledPlan
         var table = _situation.Table;
         if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default
             || cluster.Resources[step.Resource].Utilization.Count == 0) return false;
-        foreach (var other in table.HasAny(ResourceState.Unknown) ? cluster.Resources : [])
-            if (other.Utilization.Count > 0 && Schedule.ActiveOn(other.Index).Contains(step.Node)
-                && !(ProbedOn(other.Index) - step.Node).IsEmpty) return true;
+        if (!table.HasAny(ResourceState.Unknown)) return false;
+        foreach (var other in cluster.Resources)
+        {
+            var needsThisNode = other.Utilization.Count > 0 && Schedule.ActiveOn(other.Index).Contains(step.Node);
+            if (needsThisNode && !(ProbedOn(other.Index) - step.Node).IsEmpty) return true;
+        }
+
         return false;
     }
 
@@ -349,12 +376,13 @@ internal sealed class ScheduledPlan
     private NodeSet Demanding(int resource, OnFail demand) =>
         _situation.Table.Demanding(resource, demand) & _situation.Members;
 
+    /// <summary>Creates an obstacle whose detail is the failure reason that the first of the nodes reported.</summary>
     private Obstacle After(ObstacleKind kind, NodeSet nodes, int resource) =>
         Obstacle.Of(kind, nodes, resource, _situation.Table[nodes.Lowest, resource].Reason);
 
     private bool RunsInFull(ResourceGroup group) => group.Members.All(each => !Schedule.ActiveOn(each.Index).IsEmpty);
 
-    /// <summary>What keeps the resource from being as the schedule wants it.</summary>
+    /// <summary>Returns what keeps the resource from reaching its scheduled state.</summary>
     private Obstacle ObstacleOf(int resource)
     {
         // One member must be left to fence the others.
@@ -383,7 +411,7 @@ internal sealed class ScheduledPlan
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);
     }
 
-    /// <summary>The lost nodes that a step of the resource waits for, itself or behind a prerequisite.</summary>
+    /// <summary>Returns the lost nodes that a step of the resource waits for, directly or via a prerequisite.</summary>
     private NodeSet LostNodesHolding(int resource)
     {
         var own = _rules.HeldBackBy(resource);
@@ -428,6 +456,7 @@ internal sealed class ScheduledPlan
             return After(ObstacleKind.StopFailed, stuck, other);
         if ((table.In(other, ResourceState.Failed) & nodes) is { IsEmpty: false } failed)
             return After(ObstacleKind.Blocked, failed, other);
+        // A wait without nodes is for the other role to begin. A wait with nodes is for it to end there.
         var role = wait.Other.IsPromoted ? "promoted" : "started";
         var end = wait.Other.IsPromoted ? "demoted" : "stopped";
         return Obstacle.Of(ObstacleKind.HeldByOrder, wait.Nodes, other, wait.Nodes.IsEmpty ? role : end);

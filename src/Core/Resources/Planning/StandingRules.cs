@@ -26,7 +26,9 @@ internal enum NodeStanding
     /// <summary>The node is not fenced before <c>maintenance-mode</c> ends.</summary>
     AwaitedUnderMaintenance,
 
-    /// <summary>A remote node of a pair, until one of the two members has fenced the other.</summary>
+    /// <summary>
+    /// The node is a remote node of a two-member cluster. It is not fenced until one member has fenced the other.
+    /// </summary>
     AwaitedWithPeer,
 
     /// <summary>
@@ -76,8 +78,10 @@ internal static class StandingRules
     private static bool IsLeftAlone(NodeId node, in Situation situation)
     {
         if (!situation.Away.Contains(node)) return false;
-        if (situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false }
-            || situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
+        var fencesNothing = situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false };
+        if (fencesNothing || situation.Maintenance.Contains(node)) return true;
+        if (situation.Reported != situation.Members) return true;
+
         // Spare the node only if it is known what it has left running, and none of that is managed.
         foreach (var group in situation.Configuration.Groups)
         foreach (var member in group.Members)
@@ -89,16 +93,18 @@ internal static class StandingRules
     /// <summary>
     /// Whether maintenance mode postpones the node's fencing. It does not for a node that its watchdog resets anyway:
     /// confirming that takes only a wait, and frees its clients' locks
-    /// (an-election-fails-over-by-a-watchdog-in-maintenance-mode).
+    /// (scenario an-election-fails-over-by-a-watchdog-in-maintenance-mode).
     /// </summary>
     private static bool IsHeldByMaintenance(NodeId node, in Situation situation) =>
         situation.Configuration.Properties.MaintenanceMode
         && !(HasWorked(node, situation) && ResetsItself(node, situation.Configuration));
 
+    /// <summary>Whether the node has a watchdog, and no shared device in any of its fencing levels.</summary>
     private static bool ResetsItself(NodeId node, ClusterConfiguration cluster) =>
         cluster.WatchdogOf(node) is not null
         && !cluster.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared));
 
+    /// <summary>Whether the node is a remote node of a two-member cluster whose other member is to be fenced.</summary>
     private static bool AwaitsWinnerOfPair(NodeId node, in Situation situation)
     {
         var cluster = situation.Configuration;

@@ -14,7 +14,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // By resource: the lost nodes that hold back a step until they are known off.
     private readonly NodeSet[] _heldBack = new NodeSet[model.Related.Length];
 
-    // The lost nodes that hold back any related resource, indexed by the first of the related resources.
+    // The lost nodes that hold back any resource of a set that constraints connect, at the set's lowest resource index.
     private readonly NodeSet[] _relatedHeldBack = new NodeSet[model.Related.Length];
 
     private readonly NodeLoad _load = new();
@@ -46,6 +46,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         Orders.BeginBatch();
     }
 
+    /// <summary>Returns the lost nodes that hold back a step of the resource until they are known to be off.</summary>
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
 
     /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
@@ -68,16 +69,20 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         var isAllowed = (action, situation.Table[node, resource].State) switch
         {
             (AgentAction.Start, ResourceState.Stopped) => IsItsTurn(resource, node, action)
-                && !MeetsForbidden(resource, node) && !FollowsAnotherStart(model.GroupOf(resource), node)
-                && _load.Fits(step, situation) && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
+                && !MeetsForbidden(resource, node)
+                && !FollowsAnotherStart(model.GroupOf(resource), node)
+                && _load.Fits(step, situation)
+                && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
                 && HasRoomOnNode(model.GroupOf(resource), node),
-            // Galera's first primary scores the others before its promotion ends, and they must find it promoted.
+            // Promote one instance at a time. Galera's first primary sets the others' scores before its promotion ends,
+            // and they must find it promoted.
             (AgentAction.Promote, ResourceState.Started) =>
                 HasRoom(resource, node, definition.MaxPromoted, MayBePromoted(resource), isPromotion: true)
                 && !situation.Table.In(resource, ResourceState.Promoting).Overlaps(situation.Members)
                 && HasRoomForRole(resource, node),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsItsTurn(resource, node, action),
-            // The resource has migrated away, so later members need not stop (a-group-turns-back-in-mid-migration).
+            // The resource has migrated away, so later members need not stop first
+            // (scenario a-group-turns-back-in-mid-migration).
             (AgentAction.Stop, ResourceState.Departed) => true,
             (AgentAction.Demote, ResourceState.Promoted) => true,
             (AgentAction.Demote, ResourceState.Failed) => situation.Table[node, resource].IsFailedPrimary,
@@ -115,6 +120,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return (NotStopped(resource) - idle) | Pending(resource);
     }
 
+    /// <summary>Returns the members to which an action for the resource has been sent and has not ended.</summary>
     public NodeSet Pending(int resource)
     {
         var nodes = NodeSet.Empty;
@@ -161,7 +167,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// </summary>
     private bool FollowsAnotherStart(ResourceGroup group, NodeId node)
     {
-        foreach (var member in group.CloneOptions is { IsOrdered: true } ? group.Members : [])
+        if (group.CloneOptions is not { IsOrdered: true }) return false;
+        foreach (var member in group.Members)
             foreach (var other in situation.Members - node)
                 if (situation.UnderWay(member.Index, other) == AgentAction.Start
                     || _admitted?[2 * member.Index].Contains(other) == true)
@@ -200,8 +207,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>
-    /// Returns the lost peer of a pair whose fencing leaves the power on. The peer may have won already, and have
-    /// committed a ban that this half does not know (a-half-that-is-cut-off-from-storage-starts-nothing).
+    /// Returns the lost peer in a two-member cluster whose fencing leaves the power on. The peer may have fenced this
+    /// node already, and have committed a ban that this node does not know (scenario
+    /// a-half-that-is-cut-off-from-storage-starts-nothing).
     /// </summary>
     private NodeSet FindRival()
     {
@@ -212,7 +220,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
             : NodeSet.Empty;
     }
 
-    /// <summary>Whether the node may have one more instance of a globally unique clone.</summary>
+    /// <summary>
+    /// Whether the node may have one more instance of a globally unique clone. If so, the start is admitted.
+    /// </summary>
     private bool HasRoomOnNode(ResourceGroup group, NodeId node)
     {
         if (group.Instance is null) return true;
@@ -223,7 +233,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return true;
     }
 
-    /// <summary>Whether one more instance of a globally unique clone may be promoted, and on this node.</summary>
+    /// <summary>
+    /// Whether one more instance of a globally unique clone may be promoted, and on this node. If so, the promotion is
+    /// admitted.
+    /// </summary>
     private bool HasRoomForRole(int resource, NodeId node)
     {
         var group = model.GroupOf(resource);
@@ -233,7 +246,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         var doubtful = 0;
         var here = 0;
         var lost = NodeSet.Empty;
-        var admitted = _admitted ??= new NodeSet[2 * _heldBack.Length];
+        _admitted ??= new NodeSet[2 * _heldBack.Length];
+        var admitted = _admitted;
         foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
         {
             var nodes = NodeSet.Empty;
@@ -288,8 +302,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         foreach (var member in model.GroupOf(resource).Members)
             if (member.Index > resource)
                 unpromoted -= table.In(member.Index, ResourceState.StopFailed);
-        return (situation.Members - table.In(resource, ResourceState.Stopped)
-            - table.In(resource, ResourceState.Starting) - unpromoted)
-            | Pending(resource);
+        var notPromoted = table.In(resource, ResourceState.Stopped)
+            | table.In(resource, ResourceState.Starting)
+            | unpromoted;
+        return (situation.Members - notPromoted) | Pending(resource);
     }
 }

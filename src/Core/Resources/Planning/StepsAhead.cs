@@ -28,7 +28,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     private int _count;
     private int _stops;
 
-    /// <summary>Something is yet to be stopped or demoted.</summary>
+    /// <summary>Whether a stop or demotion is still open.</summary>
     public bool HaveStops => _stops > 0;
 
     /// <summary>Loads the steps of a new schedule. Call <see cref="Reopen"/> to begin with them.</summary>
@@ -66,6 +66,7 @@ internal sealed class StepsAhead(SchedulerModel model)
             step.Awaited = step.After.Length;
             step.Queue = step.Resource < 0 || step.Action == AgentAction.Monitor ? -1 : queueOf(step.Planned);
             while (_queues.Count <= step.Queue) _queues.Add([]);
+            // The same action for the same resource and node is counted once.
             if (step.Resource < 0 || IsOpen(step)) continue;
             _open[(int)step.Action, step.Resource] += step.Node;
             Tally(step.Action, change: 1);
@@ -77,7 +78,7 @@ internal sealed class StepsAhead(SchedulerModel model)
         FreeSuccessors();
     }
 
-    /// <summary>Everything is as the scheduler wanted it.</summary>
+    /// <summary>Whether every step of the schedule has been completed.</summary>
     public bool AreDone => _count == 0;
 
     public bool Contain(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
@@ -114,9 +115,11 @@ internal sealed class StepsAhead(SchedulerModel model)
         return true;
     }
 
-    /// <summary>Adds the steps that wait for no other. A node probes by itself, so no probe is among them.</summary>
-    /// <param name="window">How many are taken from each queue but the first.</param>
-    /// <returns>Whether any were left out.</returns>
+    /// <summary>
+    /// Adds the ready steps to <paramref name="next"/> in schedule order: all of queue 0, and at most
+    /// <paramref name="window"/> of every other queue. Probes are never added, because nodes run them on their own.
+    /// </summary>
+    /// <returns>Whether any ready steps were left out.</returns>
     public bool AddNext(List<PlannedAction> next, long window)
     {
         var hasMore = false;
@@ -142,7 +145,8 @@ internal sealed class StepsAhead(SchedulerModel model)
 
     /// <summary>
     /// Marks the resources related to a start or promotion that is under way although this schedule has other steps
-    /// first. Such an action stems from an earlier schedule (a-resource-fails-while-its-dependent-starts).
+    /// first. Such an action stems from an earlier schedule (scenario a-resource-fails-while-its-dependent-starts). The
+    /// mark is set in <paramref name="byRelated"/>, at the lowest index of the related resources.
     /// </summary>
     public void MarkEarly(in Situation situation, bool[] byRelated)
     {
@@ -155,9 +159,11 @@ internal sealed class StepsAhead(SchedulerModel model)
                 var before = _steps[index];
                 step.FollowsChange |= before.FollowsChange || (before.Action != AgentAction.Monitor && IsOpen(before));
             }
-            if (step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote } && IsOpen(step)
-                && situation.UnderWay(step.Resource, step.Node) == step.Action)
-                byRelated[model.Related[step.Resource]] = true;
+
+            var isPremature = step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote }
+                && IsOpen(step)
+                && situation.UnderWay(step.Resource, step.Node) == step.Action;
+            if (isPremature) byRelated[model.Related[step.Resource]] = true;
         }
     }
 
@@ -211,12 +217,12 @@ internal sealed class StepsAhead(SchedulerModel model)
         _ => null,
     };
 
-    /// <param name="Resource">The resource index; -1 for a pseudo-action.</param>
+    /// <summary>A <see cref="ScheduledStep"/> and its progress. A pseudo-action has the resource index -1.</summary>
     private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)
     {
         public readonly PlannedAction Planned => new(Resource, Node, Action);
 
-        /// <summary>How many of the steps before it are open, or wait themselves.</summary>
+        /// <summary>How many of its predecessors have yet to finish.</summary>
         public int Awaited { get; set; }
 
         public List<int>? Successors { get; set; }

@@ -33,13 +33,17 @@ internal sealed class ArbiterRoutes(TicketClient client)
         where _faults.ContainsKey(NameOf(each))
         select $"{each.Host}: {_faults[NameOf(each)]}";
 
+    /// <summary>The times at which <see cref="Advance"/> has failures to deliver.</summary>
     public IEnumerable<Instant> Deadlines => _open.Where(each => each.Failure is not null).Select(each => each.Until);
 
     public void OnViewChanged() => _peers.Clear();
 
     public void OnShared(NodeId from, SharedTicket shared) => _peers[from.Index] = shared.Unreached;
 
-    /// <param name="relays">The members that may be asked to relay the call.</param>
+    /// <summary>
+    /// Calls the arbiter directly. If its last direct call has failed, also asks one of <paramref name="relays"/> that
+    /// reaches it to relay the call.
+    /// </summary>
     public void Ask(Instant now, ArbiterCall call, ViewId view, NodeSet relays, Effects effects)
     {
         var open = new OpenCall(call);
@@ -49,7 +53,8 @@ internal sealed class ArbiterRoutes(TicketClient client)
         // A peer that has not reported yet is assumed not to reach the arbiter.
         var bit = 1 << client.Ticket.Arbiters.ToList().IndexOf(call.Arbiter);
         var able = relays.Select(node => node)
-            .Where(node => (_peers.GetValueOrDefault(node.Index, bit) & bit) == 0).ToList();
+            .Where(node => (_peers.GetValueOrDefault(node.Index, bit) & bit) == 0)
+            .ToList();
         if (able.Count == 0) return;
 
         // Rotate among the relays, because one that hangs cannot report it.
@@ -75,6 +80,7 @@ internal sealed class ArbiterRoutes(TicketClient client)
             Deliver(now, open, new ArbiterReply(relayed.Call, relayed.Answer));
     }
 
+    /// <summary>Handles the result of a direct call, which was made for this node or on behalf of a peer.</summary>
     public void OnReply(Instant now, ArbiterReply reply, ViewId view, Effects effects)
     {
         var wasRelayed = _relayed.Remove(reply.Id, out var origin);

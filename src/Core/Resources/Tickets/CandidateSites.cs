@@ -11,18 +11,21 @@ internal sealed class CandidateSites
     // By site: how much of the ticket's resources it could not run (see TicketUse), and when that report expires.
     private readonly SortedDictionary<string, (int Shortfall, Instant Until)> _sites = new(StringComparer.Ordinal);
 
-    // A handover could overtake a command of release 0.2.0, so there are no candidates while such a node asks.
+    // No candidates are named before this time. A handover could overtake a command from a node of release 0.2.0, so
+    // each request of such a node postpones it.
     private Instant _hiddenUntil;
 
     public void Note(Instant now, string site, TicketRequest request)
     {
         // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it at
-        // zero.
-        if (request.Silence == TimeSpan.Zero) _hiddenUntil = now + request.Reservation;
+        // zero. A report stays valid for two such periods.
+        if (request.Silence == TimeSpan.Zero)
+            _hiddenUntil = now + request.Reservation;
         else if (request.Stance != TicketStance.Watches)
             _sites[site] = (request.Shortfall, now + request.Silence + request.Silence);
     }
 
+    /// <summary>Returns the sites other than <paramref name="site"/> that have lately reported they could use it.</summary>
     public CandidateSite[] Beside(string site, Instant now) =>
     [
         .. from each in _sites

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// only renews a lease that a site still has.
 /// </remarks>
 /// <param name="since">When this incarnation of the arbiter learnt of the ticket.</param>
+/// <param name="stored">The ticket's record at that time.</param>
 internal sealed class ServedTicket(Instant since, TicketRecord stored)
 {
     /// <summary>
@@ -37,12 +38,14 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
 
     public TicketRecord Record { get; private set; } = stored;
 
+    /// <summary>Returns the record, without its holder if the reservation has expired.</summary>
     public TicketRecord RecordAt(Instant now) =>
         now >= _reservedUntil ? Record with { Holder = "", Lessee = 0 } : Record;
 
     /// <summary>Whether a second cluster keeps asking under the name of the holder.</summary>
     public bool HasCopyAt(Instant now) => now >= _copy.From && now < _copy.Until && now < _reservedUntil;
 
+    /// <summary>Whether the request describes the ticket with the same sites and number of arbiters.</summary>
     public bool Matches(TicketRequest request) =>
         request.Arbiters == Record.Arbiters && request.Sites.SequenceEqual(Record.Sites);
 
@@ -69,7 +72,11 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
             _openedAt = now;
         }
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
-            ReleaseAt(request.Term.IsHandover && request.Term.Site == site ? now + RestartTime : now);
+        {
+            var isHandoverToSelf = request.Term.IsHandover && request.Term.Site == site;
+            ReleaseAt(isHandoverToSelf ? now + RestartTime : now);
+        }
+
         Record = RecordAt(now);
         if (Record.Holder == site) NoteLessee(now, request);
 
@@ -77,7 +84,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         {
             TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site, request),
 
-            // A site that has reached protocol level 4 names a lessee for the lease that it has.
+            // The last case is a site that has just reached protocol level 4, and names a lessee for its lease.
             TicketAction.Renew => Record.Holder == "" || IsHeldBy(site, request)
                 || (Record.Holder == site && Record.Lessee == 0),
             _ => false,
@@ -86,12 +93,21 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
             _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != before && Record.Term != TicketTerm.None) effects.Write(Record);
+
+        var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), "");
+        var siteWithOtherTimes = _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, "");
         return new TicketAnswer(
-            Record.Term, Record.Holder, Record.HeldIn, isLeased, MayAcquire(now, site, request),
+            Record.Term,
+            Record.Holder,
+            Record.HeldIn,
+            isLeased,
+            MayAcquire(now, site, request),
             Record.IsQuarantined ? quarantine : TimeSpan.Zero,
-            Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), ""),
-            _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, ""),
-            Record.Lessee, HasCopyAt(now), Record.IsQuarantined ? [] : _candidates.Beside(site, now),
+            siteThatNeverAsked,
+            siteWithOtherTimes,
+            Record.Lessee,
+            HasCopyAt(now),
+            Record.IsQuarantined ? [] : _candidates.Beside(site, now),
             IsHolderIdle: Record.Holder == _idleSite);
     }
 

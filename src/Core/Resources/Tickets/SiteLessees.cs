@@ -29,6 +29,7 @@ internal sealed class SiteLessees(ulong own)
 
     public bool Contains(ulong lessee) => lessee == _present || _known.Contains(lessee);
 
+    /// <summary>Records a peer's lessee. When the list is full, the least recently seen one is dropped.</summary>
     public void Learn(ulong lessee)
     {
         _known.Remove(lessee);
@@ -36,6 +37,7 @@ internal sealed class SiteLessees(ulong own)
         _known.Add(lessee);
     }
 
+    /// <summary>Uses that lessee in this node's requests from now on. Zero, which means none, is ignored.</summary>
     public void Become(ulong lessee)
     {
         if (lessee != 0) _present = lessee;

@@ -3,7 +3,12 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>One arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.</summary>
+/// <summary>
+/// The state of one arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.
+/// <see cref="TicketKeeper"/> has one for each ticket.
+/// </summary>
+/// <param name="site">The name of this node's site.</param>
+/// <param name="ticket">The ticket's configuration.</param>
 /// <param name="graceUntil">
 /// Until this time, resources that an earlier incarnation started may keep running without a lease.
 /// </param>
@@ -37,6 +42,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     // The operator's grant or revocation that is under way, if any.
     private TicketChange? _change;
+
+    // The peers that have restarted and found resources of the ticket running.
     private NodeSet _heirs;
 
     public TicketClient Client { get; } = new(site, ticket, lessee);
@@ -51,7 +58,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public string Id => Client.Ticket.Id;
 
     /// <summary>The nodes that are idle, and will start nothing by a lease of an earlier term.</summary>
-    public NodeSet Drained => _idleIn.Where(each => each.Value == Client.Term)
+    public NodeSet Drained => _idleIn
+        .Where(each => each.Value == Client.Term)
         .Aggregate(NodeSet.Empty, (all, each) => all + new NodeId((byte)each.Key));
 
     public IEnumerable<Finding> Findings
@@ -88,9 +96,11 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         else _idleIn.Remove(from.Index);
     }
 
+    /// <summary>Returns this node's state of the ticket, for the other nodes of the view.</summary>
     public SharedTicket Share(Instant now, bool isIdle) =>
         Client.Share(now, isIdle, Inherits) with { HasServed = Handover.HasServed, Unreached = Routes.Unreached };
 
+    /// <summary>Begins an operator's grant or revocation. Returns false if another is under way.</summary>
     public bool TryBegin(ChangeTicket request)
     {
         if (_change is not null) return false;
@@ -104,7 +114,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         effects.Answer(_change.Request.Call, new OrderAnswered(OperatorOutcome.Unknown, "the ticket has been removed"));
     }
 
-    /// <param name="isRunning">Whether this node runs resources of the ticket.</param>
+    /// <summary>
+    /// Updates the grace period, and answers the operator's command if it has ended. <paramref name="isRunning"/> says
+    /// whether this node runs resources of the ticket.
+    /// </summary>
     public void Advance(Instant now, bool isRunning, Effects effects)
     {
         Routes.Advance(now);
@@ -118,7 +131,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         _change = null;
     }
 
-    /// <param name="awaitsPeers">A new coordinator may lack the lease that its members have.</param>
+    /// <summary>
+    /// Returns the state of the lease. It is pending during the grace period, and while <paramref name="awaitsPeers"/>
+    /// is set, because a new coordinator may lack the lease that its members have.
+    /// </summary>
     public TicketLease LeaseAt(Instant now, bool awaitsPeers)
     {
         if (now < Client.Lease.Until) return new(Id, Client.StateAt(now), Client.Lease.Until);
@@ -135,6 +151,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 TicketStatus.Unknown,
                 Holder: "",
                 "this node has no lease, and no majority of the arbiters names a holder");
+        // The holder's lease stems from an earlier term, so a later command or a handover has superseded it.
         if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
             return new(
                 Id, TicketStatus.Releasing, holder,
@@ -145,8 +162,9 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
         // The time until a majority of the arbiters have ended their quarantine.
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
-        return new(Id, "vacant", Holder: "", wait > 0
+        var explanation = wait > 0
             ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"
-            : "a site with quorum is to take it, if it can run the resources");
+            : "a site with quorum is to take it, if it can run the resources";
+        return new(Id, "vacant", Holder: "", explanation);
     }
 }

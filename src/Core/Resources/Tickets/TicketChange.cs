@@ -25,8 +25,13 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
                 return Refuse("another command has overtaken it; see 'ocf ticket list'");
             return new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
         }
-        if (_hasAsked && Judge() is { } answer) return answer;
-        if (_hasAsked) _proposed = client.Propose(request.IsGrant);
+
+        if (_hasAsked)
+        {
+            if (Judge() is { } answer) return answer;
+            _proposed = client.Propose(request.IsGrant);
+        }
+
         _hasAsked = true;
         client.PollSoon();
         return null;
@@ -42,15 +47,18 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     {
         if (client.Answers.Count < client.Ticket.Majority)
             return Refuse($"no majority of the arbiters answers ({ResourceStatus.Shortened(client.Faults[0])})");
+        // A holder counts only if it holds the ticket in the newest term.
         var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.Newest)
             ? client.Holder
             : "";
-        if (client.Term == client.Newest && (request.IsGrant ? holder == site : !client.Term.IsGrant))
+        var isInRequestedState = request.IsGrant ? holder == site : !client.Term.IsGrant;
+        if (client.Term == client.Newest && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
         if (!request.IsGrant) return null;
         if (holder != "" && holder != site)
             return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");
-        return client.Newest == TicketTerm.None && !request.IsForced && FindDoubt() is { } doubt
+        if (client.Newest != TicketTerm.None || request.IsForced) return null;
+        return FindDoubt() is { } doubt
             ? Refuse($"the first grant checks that all sites have the same ticket, and {doubt}; --force skips that")
             : null;
     }

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What a node does about the lease of its site.</summary>
+/// <summary>A node's part in maintaining the ticket lease of its site.</summary>
 internal enum TicketDuty
 {
     /// <summary>The node only queries, because it does not coordinate a view with quorum.</summary>
@@ -29,9 +29,20 @@ internal enum TicketDuty
 /// round at a time, and each round queries, acquires, renews or releases. A lease needs a majority within one round,
 /// counts from the start of that round, and is never stored.
 /// </summary>
+/// <param name="site">The name of this node's site.</param>
+/// <param name="ticket">The ticket's configuration.</param>
 /// <param name="lessee">Random for each incarnation; zero for a site of release 0.2.0.</param>
 internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong lessee = 0)
 {
+    /// <summary>How many times faster than normal the arbiters are polled while the site is inheriting.</summary>
+    private const int InheritingPollFactor = 4;
+
+    /// <summary>How many more vacant rounds a site waits than the site ranked before it.</summary>
+    private const int RoundsPerRank = 2;
+
+    /// <summary>The cap on the count of vacant rounds, which exceeds the wait of the last rank.</summary>
+    private const int MaxVacantRounds = 4 * ArbitratedTicket.MaxSites;
+
     private Round? _round;
     private TicketAction _lastAction;
 
@@ -64,6 +75,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>The greatest term that a majority has, so that no lease of an earlier one can be acquired.</summary>
     public TicketTerm Term { get; private set; } = TicketTerm.None;
 
+    /// <summary>The term of the site's latest lease, and when that lease expires.</summary>
     public (TicketTerm Term, Instant Until) Lease { get; private set; } = (TicketTerm.None, default);
 
     public Instant NextPoll { get; private set; }
@@ -93,8 +105,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>
     /// The best of the sites that could run more of the resources than this one; null if there is none.
     /// </summary>
-    public string? Successor => Candidates.Where(each => each.Shortfall < Shortfall).OrderBy(each => each.Shortfall)
-        .Select(each => each.Site).FirstOrDefault();
+    public string? Successor => Candidates
+        .Where(each => each.Shortfall < Shortfall)
+        .OrderBy(each => each.Shortfall)
+        .Select(each => each.Site)
+        .FirstOrDefault();
 
     /// <summary>
     /// The candidate sites that a majority of the arbiters has named, in the order of the cluster file.
@@ -150,7 +165,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Present,
         inherits);
 
-    /// <param name="askedAt">A time before the peer measured its lease; null if none is known.</param>
+    /// <summary>
+    /// Adopts the term, lessee and lease that a peer has reported. Its remaining lease counts from
+    /// <paramref name="askedAt"/>, a time before the peer measured it, and is ignored if no such time is known.
+    /// </summary>
     public void Adopt(SharedTicket shared, Instant? askedAt)
     {
         Term = Term.OrLater(shared.Term);
@@ -160,17 +178,20 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             Extend(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
     }
 
-    /// <summary>Begins a round if one is due. An action need not wait for the poll after a query.</summary>
-    /// <param name="lastCall">The id of the caller's last call.</param>
+    /// <summary>
+    /// Begins a round if one is due, and returns its calls. After a query, any other action begins at once.
+    /// <paramref name="lastCall"/> is the id of the caller's last call, and is advanced.
+    /// </summary>
     public ArbiterCall[] Poll(Instant now, TicketDuty duty, ref long lastCall)
     {
         if (IsAsking) return [];
         var action = Choose(now, duty);
-        if (now < NextPoll && (action == TicketAction.Query || _lastAction != TicketAction.Query)) return [];
+        var skipsWait = action != TicketAction.Query && _lastAction == TicketAction.Query;
+        if (now < NextPoll && !skipsWait) return [];
         ResumeLessee(now);
-        var stance = duty == TicketDuty.Watch ? TicketStance.Watches
-            : Inherits ? TicketStance.Inherits
-            : TicketStance.Wants;
+        var activeStance = Inherits ? TicketStance.Inherits : TicketStance.Wants;
+        var stance = duty == TicketDuty.Watch ? TicketStance.Watches : activeStance;
+        // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
         var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
         var request = new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
@@ -186,7 +207,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         _round = new Round(first, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
 
         // Poll faster when inheriting running resources, because they must be stopped soon without a lease.
-        var pause = new TimeSpan(Ticket.PollInterval.Ticks / (stance == TicketStance.Inherits ? 4 : 1));
+        var pollFactor = stance == TicketStance.Inherits ? InheritingPollFactor : 1;
+        var pause = new TimeSpan(Ticket.PollInterval.Ticks / pollFactor);
         _lastAction = action;
         NextPoll = now + pause;
         lastCall += Ticket.Arbiters.Count;
@@ -213,16 +235,22 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         }
 
         if (round.Answers.Count + round.Faults.Count < round.Asked.Count) return;
+        CompleteRound(now, round);
+    }
+
+    private void CompleteRound(Instant now, Round round)
+    {
         Answers = round.Answers;
         Faults = round.Faults;
         _round = null;
         if (round.Request.Action == TicketAction.Release) ReleasedIn = round.Request.Term;
 
-        // The lease was released, or a clock has stood still. In the second case this limits the harm.
+        // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
+        // released, or a clock has stood still, in which case this limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.PreviousEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
         _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
-            ? Math.Min(_vacantRounds + 1, 4 * ArbitratedTicket.MaxSites)
+            ? Math.Min(_vacantRounds + 1, MaxVacantRounds)
             : 0;
     }
 
@@ -258,9 +286,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var state = StateAt(now);
         var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;
-        // The holder goes first, then the site that the term names. Each rank waits two more vacant rounds.
+        // The holder goes first, then the site that the term names, then the others in their configured order.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
-        if (Term.IsGrant && _vacantRounds > 2 * rank && IsWanted()) return TicketAction.Acquire;
+        if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && IsWanted()) return TicketAction.Acquire;
         if (duty == TicketDuty.Release && Answers.Any(each => IsOurs(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
@@ -275,18 +303,24 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (Inherits) return true;
         var isGrantedHere = Term.Site == site && !Term.IsHandover;
         if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
-        return Shortfall < TicketUse.Unusable && Successor is null
-            && !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
+        if (Shortfall >= TicketUse.Unusable || Successor is not null) return false;
+        // Leave the ticket to the target of a handover if that site is as good as this one.
+        return !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
     }
 
     private void Extend(TicketTerm term, Instant until, ulong holder)
     {
-        if (!Lease.Term.Precedes(term) && !(Lease.Term == term && until > Lease.Until)) return;
+        var isLaterLease = Lease.Term.Precedes(term) || (Lease.Term == term && until > Lease.Until);
+        if (!isLaterLease) return;
         Lease = (term, until);
         _hasReserved = true;
         Lessees.Become(holder);
     }
 
+    /// <summary>
+    /// One request to all arbiters, with consecutive call ids. If a majority grants it before the
+    /// <paramref name="Deadline"/>, the lease lasts until <paramref name="LeaseEnd"/>.
+    /// </summary>
     private sealed record Round(
         long FirstCall, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Asked,
         Instant PreviousEnd)

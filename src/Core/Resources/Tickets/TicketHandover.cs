@@ -26,15 +26,17 @@ internal sealed class TicketHandover(string site, TicketClient client)
     private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
 
     private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
-    // The last term in which the service has run for the proving time at this site.
+    // The last term in which the service has run at this site for long enough to end a streak.
     private TicketTerm _servedIn = TicketTerm.None;
     private Instant? _servingSince;
 
     // When another site was first and last seen to be better. A failure that expires interrupts that for a moment.
     private (Instant First, Instant Last)? _outdone;
 
+    /// <summary>Whether the service has run long enough, after the handover that began this term, to end the streak.</summary>
     public bool HasServed => _servedIn == client.Term && client.Term.Streak > 0;
 
+    /// <summary>The number of handovers in a row that have not led to a lasting service.</summary>
     private int Streak => HasServed ? 0 : client.Term.Streak;
 
     public Finding? FindingAt(Instant now)
@@ -62,13 +64,17 @@ internal sealed class TicketHandover(string site, TicketClient client)
         if (shared.HasServed) _servedIn = _servedIn.OrLater(shared.Term);
     }
 
-    /// <param name="mayAct">This node coordinates a view with quorum, whose nodes all support handovers.</param>
+    /// <summary>
+    /// Hands the ticket over once another site has been better for the ticket's <c>expire</c> time.
+    /// <paramref name="mayAct"/> says whether this node coordinates a view with quorum whose nodes all support handovers.
+    /// </summary>
     public void Advance(Instant now, TicketUse use, bool mayAct)
     {
         _use = use;
         client.Shortfall = use.Shortfall;
         var isHeld = client.StateAt(now) == LeaseState.Held;
-        _servingSince = isHeld && use.IsServing ? _servingSince ?? now : null;
+        if (isHeld && use.IsServing) _servingSince ??= now;
+        else _servingSince = null;
         if (now - _servingSince >= ProvingTime) _servedIn = client.Term;
         if (!isHeld || use.IsServing || now - _outdone?.Last > client.Ticket.Expire) _outdone = null;
         var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
@@ -83,6 +89,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <summary>
     /// Replaces <see cref="Advance"/> while the site shuts down. Returns true if waiting longer would not help.
     /// </summary>
+    /// <param name="now">The current time.</param>
     /// <param name="mayBeRestart">The site has one member, so each restart of a daemon looks like this.</param>
     /// <param name="mayRelease">No absent node stands in the way of a release.</param>
     public bool TryClose(Instant now, bool mayBeRestart, bool mayRelease)
@@ -92,6 +99,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
         if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
         if (state == LeaseState.Draining) return client.ReleasedIn == client.Term || client.Holder == "";
         if (client.Successor is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
+        // A handover that no majority has confirmed yet is worth waiting for.
         return client.Newest == client.Term;
     }
 }

@@ -4,6 +4,7 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>
 /// Computes the initial score of every resource on every node from location constraints, stickiness and node health.
+/// The scheduler applies these scores before placement begins.
 /// </summary>
 internal sealed class Preferences(ClusterState state)
 {
@@ -44,7 +45,7 @@ internal sealed class Preferences(ClusterState state)
             && instance.Clone is not { HasNamedInstances: true };
         foreach (var node in state.Nodes)
         {
-            // The connection with a guest goes with its container.
+            // A guest's implicit connection resource follows its container, so no constraint has to admit it.
             if (isOptIn && instance.Mentions[node.Index] == Mention.None
                 && instance is not { Definition.IsImplied: true, RemoteNode: not null })
                 instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.NotAdmitted));
@@ -56,6 +57,7 @@ internal sealed class Preferences(ClusterState state)
         foreach (var child in instance.Children) Close(child);
     }
 
+    /// <summary>Applies a constraint to the node that it names, or else to every node that matches a rule.</summary>
     private void Apply(LocationConstraint constraint)
     {
         Invariant.That(Math.Abs(constraint.Score) <= Score.Infinity);
@@ -71,17 +73,20 @@ internal sealed class Preferences(ClusterState state)
 
             foreach (var rule in constraint.Rules)
                 foreach (var node in state.Nodes)
-                    if (Holds(rule, instance, node))
-                        Apply(constraint, rule.Role > constraint.Role ? rule.Role : constraint.Role, instance, node,
-                            ScoreOf(rule, node));
+                {
+                    if (!Holds(rule, instance, node)) continue;
+                    var role = rule.Role > constraint.Role ? rule.Role : constraint.Role;
+                    Apply(constraint, role, instance, node, ScoreOf(rule, node));
+                }
         }
     }
 
     private bool Holds(Rule rule, Instance instance, Node node)
     {
         var rules = state.Rules with { NodeAttributes = node.Attributes, Resource = instance.Definition };
-        return (rules with { Parameters = rules.Evaluate(instance.Definition.Parameters), Meta = instance.Meta })
-            .Holds(rule);
+        var parameters = rules.Evaluate(instance.Definition.Parameters);
+        var context = rules with { Parameters = parameters, Meta = instance.Meta };
+        return context.Holds(rule);
     }
 
     private static int ScoreOf(Rule rule, Node node) =>
@@ -111,9 +116,10 @@ internal sealed class Preferences(ClusterState state)
     private static void Add(LocationConstraint constraint, Instance instance, Node node, int score, bool counts)
     {
         Invariant.That(node.Index < instance.Scores.Length);
-        // The connection with a container may be held elsewhere.
+        // The connection resource of a bundle's container may run on another node, so the constraint skips it.
         if (instance is { Parent.Definition.IsImplied: true, RemoteNode: not null }) return;
         if (counts) instance.AddScore(node, score, constraint.Reason);
+        // Record whether the resource is probed on this node. Exclusive discovery overrides every other setting.
         instance.Mentions[node.Index] = constraint.Discovery switch
         {
             "never" when instance.Mentions[node.Index] != Mention.Exclusive => Mention.Hidden,
@@ -127,7 +133,7 @@ internal sealed class Preferences(ClusterState state)
         {
             var isFirst = child == instance.Children[0];
             var shares = isFirst || instance.Kind != ResourceKind.Group || score <= Score.MinusInfinity;
-            // The containers of a bundle have a choice, but not what is inside.
+            // Only a bundle's container (its first child) chooses a node. The resources inside it follow.
             if (isFirst || instance.Kind != ResourceKind.Bundle) Add(constraint, child, node, score, counts && shares);
         }
     }
@@ -156,8 +162,9 @@ internal sealed class Preferences(ClusterState state)
     private static void Stick(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        // What the cluster does not manage sticks to every node on which it runs.
+        // A resource that runs on several nodes sticks to them only if it is unmanaged and not blocked.
         if (instance.RunningOn.Length > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
+        // By default, clone instances have a slight preference for the node on which they run.
         var defaultStickiness = instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1;
         var stickiness = Placement.IsManaged(instance)
             ? instance.Settings.Stickiness ?? defaultStickiness

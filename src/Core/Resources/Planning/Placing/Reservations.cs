@@ -5,14 +5,14 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// Reserves the capacity that running resources use on their nodes until they are placed. Otherwise a resource placed
 /// earlier would push a running one out, and the two would chase each other
-/// (a-resource-does-not-push-out-its-follower).
+/// (scenario a-resource-does-not-push-out-its-follower).
 /// </summary>
 internal sealed class Reservations
 {
-    /// <summary>By instance: whether its needs are included in the sums.</summary>
+    /// <summary>By instance index: whether its utilization is currently reserved.</summary>
     private readonly bool[] _isCounted;
 
-    /// <summary>By node: the sums for each priority and kind of need.</summary>
+    /// <summary>By node index: the reserved amount for each priority and utilization attribute.</summary>
     private readonly List<(int Priority, string Name, int Amount)>[] _sums;
 
     public Reservations(ClusterState state)
@@ -42,7 +42,9 @@ internal sealed class Reservations
         }
     }
 
-    /// <summary>Whether the instance would push out a resource of no lower priority there.</summary>
+    /// <summary>
+    /// Whether placing the instance on the node would push out a resource of the same or a higher priority.
+    /// </summary>
     public bool Forbid(Instance instance, Node node)
     {
         Invariant.That(instance.Phase == PlacingPhase.Placing);

@@ -37,22 +37,28 @@ internal static class ResourceOrder
 
     /// <summary>
     /// Returns the resource's score on a node, plus those of the resources colocated with it, except dependent clones.
-    /// For those resources, and for a group, an unavailable node has the lowest score. Pacemaker also counts the
-    /// resources that it avoids.
+    /// For those resources, and for a group, an unavailable node has the lowest score. With
+    /// <paramref name="countsRivals"/>, the resources that it avoids count too, as they do in Pacemaker.
     /// </summary>
     private static int ScoreOn(Instance instance, Node node, bool countsRivals)
     {
         Invariant.That(instance.Parent is null);
-        var company = instance.Primaries.Where(each => each.Score > 0 || countsRivals)
-            .Select(each => (each.Primary, each.Score))
-            .Concat(instance.Dependents.Where(each => each.Dependent.Clone is null)
-                .Select(each => (each.Dependent, each.Score)));
+        var primaries = instance.Primaries
+            .Where(each => each.Score > 0 || countsRivals)
+            .Select(each => (each.Primary, each.Score));
+        var dependents = instance.Dependents
+            .Where(each => each.Dependent.Clone is null)
+            .Select(each => (each.Dependent, each.Score));
+        var company = primaries.Concat(dependents);
         if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Length: > 1 })
             return Score.MinusInfinity;
         var sum = OwnScore(instance, node);
         foreach (var (other, score) in company)
-            sum = Score.Add(
-                sum, ColocationScores.Scale(node.IsAvailable ? OwnScore(other, node) : Score.MinusInfinity, score));
+        {
+            var otherScore = node.IsAvailable ? OwnScore(other, node) : Score.MinusInfinity;
+            sum = Score.Add(sum, ColocationScores.Scale(otherScore, score));
+        }
+
         return sum;
     }
 

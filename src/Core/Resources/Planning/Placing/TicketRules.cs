@@ -27,6 +27,7 @@ internal sealed class TicketRules(ClusterState state)
         var ticket = state.Input.Tickets.LastOrDefault(each => each.Id == constraint.Ticket);
         var isPromotedOnly = role == Role.Promoted && constraint.LossPolicy != "stop";
         if (ticket is { Granted: true, Standby: false }) return;
+        // The ticket is granted but in standby, so the loss policy does not apply.
         if (ticket is { Granted: true })
         {
             Forbid(instance, isPromotedOnly);
@@ -43,8 +44,12 @@ internal sealed class TicketRules(ClusterState state)
                 Forbid(instance, isPromotedOnly);
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
+                // Freezing leaves active resources as they are, except on a node that is leaving the cluster.
                 foreach (var each in instance.Primitives)
-                    if (Array.Exists(each.RunningOn, node => node.IsLeaving)) Forbid(each, isRoleOnly: false);
+                    if (Array.Exists(each.RunningOn, node => node.IsLeaving))
+                    {
+                        Forbid(each, isRoleOnly: false);
+                    }
                     else
                     {
                         each.IsManaged = false;

@@ -12,7 +12,8 @@ internal static class Utilization
 
     /// <summary>
     /// Returns the nodes with room for the instance and all that must run with it. If there is none, returns those with
-    /// the most free capacity.
+    /// the most free capacity among the nodes that have room for the instance alone. <paramref name="isTransitive"/>
+    /// selects Pacemaker's behaviour, which also counts indirect colocations and breaks ties by hash order.
     /// </summary>
     public static List<Node> Choose(Instance instance, List<Node> nodes, bool isTransitive)
     {
@@ -23,9 +24,11 @@ internal static class Utilization
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var (name, amount) in together.SelectMany(each => each.Needs))
             needs[name] = needs.GetValueOrDefault(name) + amount;
+
         KeyValuePair<string, int>[] sum = [.. needs];
         var enough = fitting.FindAll(node => Fits(sum, node));
         if (enough.Count > 0) return enough;
+
         var best = fitting.MinBy(node => node, Comparer<Node>.Create(Compare));
         var capable = fitting.FindAll(node => best is not null && Compare(node, best) == 0);
         if (!isTransitive || capable.MinBy(Slot) is not { } first) return capable;
@@ -42,7 +45,9 @@ internal static class Utilization
     private static uint Slot(Node node) =>
         unchecked(11 * node.Id.Aggregate(0u, (sum, letter) => 31 * sum + letter)) % 7;
 
-    /// <summary>The node with more free capacity comes first.</summary>
+    /// <summary>
+    /// Sorts the node with more free capacity first. Each utilization attribute counts equally, whatever its amount.
+    /// </summary>
     public static int Compare(Node one, Node other)
     {
         var order = 0;
@@ -52,8 +57,9 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Returns the instance, the rest of its group, and the resources directly colocated with either. Pacemaker
-    /// continues transitively, and stops at clones.
+    /// Returns the instance, the rest of its group, and the resources directly colocated with either, leaving out
+    /// others that are placed already. With <paramref name="isTransitive"/> it follows colocations transitively and
+    /// stops at clones, as Pacemaker does.
     /// </summary>
     private static List<Instance> Companions(Instance instance, bool isTransitive)
     {
@@ -61,14 +67,19 @@ internal static class Utilization
         var all = own.Primitives.ToList();
         all.AddRange(BoundTo(instance).SelectMany(
             other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
+        // The list grows during the loop, so the resources that are added are visited too.
         for (var index = 0; isTransitive && index < all.Count; index++)
-            if (all[index].EnclosingClone is null)
-                all.AddRange(BoundTo(all[index]).Where(other => other.Clone is null)
-                    .SelectMany(other => other.Primitives).Except(all).ToArray());
+        {
+            if (all[index].EnclosingClone is not null) continue;
+            var peers = BoundTo(all[index]).Where(other => other.Clone is null);
+            all.AddRange(peers.SelectMany(other => other.Primitives).Except(all).ToArray());
+        }
+
         Invariant.That(all.Contains(instance));
         return all.Distinct().Where(each => each == instance || each.Phase != PlacingPhase.Placed).ToList();
     }
 
+    /// <summary>Returns the resources that have an INFINITY colocation with the instance or an ancestor.</summary>
     private static IEnumerable<Instance> BoundTo(Instance instance) =>
         instance.Primaries.Concat(instance.Dependents).Where(colocation => colocation.Score >= Score.Infinity)
             .Select(colocation => colocation.Primary == instance ? colocation.Dependent : colocation.Primary)

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>The parts of a date in UTC, as a rule names them.</summary>
+/// <summary>
+/// A calendar date and time in UTC, for the date conditions of rules. All methods that return a moment give it in
+/// seconds since 1970.
+/// </summary>
 internal readonly struct CivilTime
 {
     private const long SecondsOfDay = 86_400;
@@ -27,7 +30,7 @@ internal readonly struct CivilTime
 
     public int MonthDay { get; }
 
-    /// <summary>Seconds since 1970; null if there is no such moment.</summary>
+    /// <summary>Returns the moment in seconds since 1970, or null if the date or time is invalid.</summary>
     public static long? At(int year, int month, int day, int hour, int minute, int second)
     {
         var isValidDate = year > 0 && month is > 0 and <= 12 && day > 0 && day <= LengthsOf(year)[month - 1];
@@ -36,7 +39,7 @@ internal readonly struct CivilTime
         return isMoment ? DayOf(year, month, day) * SecondsOfDay + hour * 3600 + minute * 60 + second : null;
     }
 
-    /// <summary>The start of a day of the year, counted from 1; null if the year has none such.</summary>
+    /// <summary>Returns the start of a day of the year, counted from 1, or null if the year has no such day.</summary>
     public static long? AtOrdinal(int year, int day) =>
         year > 0 && day > 0 && day <= LengthsOf(year).Sum() ? (ToDays(year) + day - 1) * SecondsOfDay : null;
 
@@ -83,7 +86,7 @@ internal readonly struct CivilTime
         return day * SecondsOfDay + _seconds + 3600L * parts[4] + 60L * parts[5] + parts[6];
     }
 
-    /// <summary>Null for a name that is not part of a date.</summary>
+    /// <summary>Returns the value of a <c>date-spec</c> field, or null if there is no field of that name.</summary>
     public long? Part(string name) => name switch
     {
         "years" => Year,
@@ -127,7 +130,12 @@ internal readonly struct CivilTime
         Invariant.That(left is >= 0 and < 366);
         var lengths = LengthsOf(year);
         var month = 0;
-        while (left >= lengths[month]) left -= lengths[month++];
+        while (left >= lengths[month])
+        {
+            left -= lengths[month];
+            month++;
+        }
+
         return ((int)year, month + 1, left + 1);
     }
 
@@ -139,5 +147,6 @@ internal readonly struct CivilTime
 
     private static long Floor(long value, long by) => (value - Modulo(value, by)) / by;
 
+    /// <summary>Unlike <c>%</c>, never returns a negative remainder, which matters for dates before 1970.</summary>
     private static long Modulo(long value, long by) => (value % by + by) % by;
 }

@@ -12,6 +12,8 @@ internal static class DateChanges
     /// </summary>
     private const int MaxSteps = 1000;
 
+    private const long SecondsPerDay = 86_400;
+
     private static readonly (string Part, long Seconds)[] Fine = [("seconds", 1), ("minutes", 60), ("hours", 3600)];
 
     public static bool Has(Rule rule) => ConditionsOf(rule).Any();
@@ -44,14 +46,16 @@ internal static class DateChanges
     {
         { Specification: { } parts } => [ChangeOf(parts, now)],
         { Operation: "lt", End: { } end } => [end],
-        _ => [date.Operation == "gt" ? date.Start + 1 ?? now : date.Start ?? now, date.End + 1 ?? now],
+        { Operation: "gt" } => [(date.Start + 1) ?? now, (date.End + 1) ?? now],
+        _ => [date.Start ?? now, (date.End + 1) ?? now],
     };
 
     private static long ChangeOf(DateSpecification parts, long now)
     {
         // Advance in the smallest unit that the specification names, or else in days.
         var unit = Fine.FirstOrDefault(each => parts.Ranges.Any(range => range.Key == each.Part)).Seconds;
-        if (unit == 0) unit = 86_400;
+        if (unit == 0) unit = SecondsPerDay;
+        // Round down to the start of the current unit, also for moments before 1970.
         var moment = now - (now % unit + unit) % unit;
         for (var step = 0; step < MaxSteps; step++)
         {

@@ -15,15 +15,20 @@ internal static class DateText
 
     private static readonly string[] Lengths = ["years", "months", "weeks", "days", "hours", "minutes", "seconds"];
 
-    /// <summary>Parses a date condition, or returns null if the words are not one.</summary>
-    /// <param name="first">The word that the caller has already consumed.</param>
+    /// <summary>
+    /// Parses a date condition, or returns null if the words are not one. The caller has already consumed the keyword
+    /// <paramref name="first"/>.
+    /// </summary>
     public static DateCondition? Read(string first, Queue<string> rest)
     {
         Invariant.That(first is "date" or "date-spec");
         if (first == "date-spec")
-            return ReadParts(rest) is { Count: > 0 } parts && parts.TrueForAll(each => CivilTime.IsPart(each.Key))
-                ? new DateCondition("date_spec", Start: null, End: null, new DateSpecification(parts))
-                : null;
+        {
+            if (ReadParts(rest) is not { Count: > 0 } parts) return null;
+            if (!parts.TrueForAll(each => CivilTime.IsPart(each.Key))) return null;
+            return new DateCondition("date_spec", Start: null, End: null, new DateSpecification(parts));
+        }
+
         if (!rest.TryDequeue(out var operation) || !rest.TryDequeue(out var word)) return null;
         var date = ReadDate(word);
         if (operation is "gt" or "lt")
@@ -35,11 +40,14 @@ internal static class DateText
         }
 
         // A range is either "in_range START to END" or, without a start, "in_range to END".
-        if (operation != "in_range" || (date is null) != (word == "to")) return null;
-        if (date is not null && !(rest.TryDequeue(out var to) && to == "to")) return null;
-        return rest.TryDequeue(out var end) && (ReadDate(end) ?? ReadEnd(end, date, rest)) is { } last
-            ? new DateCondition("in_range", date, last, Specification: null)
-            : null;
+        if (operation != "in_range") return null;
+        var hasStart = date is not null;
+        if (!hasStart && word != "to") return null;
+        if (hasStart && word == "to") return null;
+        if (hasStart && !(rest.TryDequeue(out var to) && to == "to")) return null;
+        if (!rest.TryDequeue(out var end)) return null;
+        var last = ReadDate(end) ?? ReadEnd(end, date, rest);
+        return last is null ? null : new DateCondition("in_range", date, last, Specification: null);
     }
 
     /// <summary>Formats a date condition, or returns null if the syntax cannot express it.</summary>
@@ -62,9 +70,11 @@ internal static class DateText
     private static long? ReadEnd(string word, long? start, Queue<string> rest)
     {
         if (word != "duration" || start is not { } since || ReadParts(rest) is not { Count: > 0 } parts) return null;
-        return parts.TrueForAll(each => Lengths.Contains(each.Key) && each.Value.Least == each.Value.Most)
-            ? new CivilTime(since).After([.. Lengths.Select(name => parts.Find(each => each.Key == name).Value.Least)])
-            : null;
+        var isDuration = parts.TrueForAll(each => Lengths.Contains(each.Key) && each.Value.Least == each.Value.Most);
+        if (!isDuration) return null;
+        // A unit that is not named counts as 0.
+        int[] amounts = [.. Lengths.Select(name => parts.Find(each => each.Key == name).Value.Least)];
+        return new CivilTime(since).After(amounts);
     }
 
     /// <summary>Parses parts such as <c>hours=9-16</c>. Returns null if one is invalid.</summary>
@@ -83,20 +93,30 @@ internal static class DateText
         return parts;
     }
 
-    /// <summary>A day, perhaps with a time and a Z, as in <c>2026-12-24T18:00:00</c>.</summary>
+    /// <summary>
+    /// Parses a day with an optional time and Z, as in <c>2026-12-24T18:00:00</c>. Returns seconds since 1970, or null
+    /// if the text is invalid.
+    /// </summary>
     public static long? ReadDate(string word)
     {
         var halves = word.TrimEnd('Z').Split('T');
         int?[] time = halves.Length > 1 ? [.. halves[1].Split(':').Select(ReadNumber)] : [0, 0];
-        return halves.Length > 2 ? null : ReadDay(halves[0]) + time switch
+        if (halves.Length > 2) return null;
+        var dayStart = ReadDay(halves[0]);
+        // A time on 1 January 1970 equals the seconds since midnight.
+        long? secondOfDay = time switch
         {
             [{ } hour, { } minute] => CivilTime.At(year: 1970, month: 1, day: 1, hour, minute, second: 0),
             [{ } hour, { } minute, { } second] => CivilTime.At(year: 1970, month: 1, day: 1, hour, minute, second),
             _ => null,
         };
+        return dayStart + secondOfDay;
     }
 
-    /// <summary>The three forms of ISO 8601: <c>2026-12-24</c>, <c>2026-358</c> and <c>2026-W52-4</c>.</summary>
+    /// <summary>
+    /// Parses the three forms of ISO 8601: <c>2026-12-24</c>, <c>2026-358</c> and <c>2026-W52-4</c>. Returns the start
+    /// of the day in seconds since 1970, or null.
+    /// </summary>
     public static long? ReadDay(string text)
     {
         var parts = text.Split('-');

@@ -27,9 +27,8 @@ internal readonly record struct RuleContext(long Now)
 
     /// <summary>
     /// Merges the values of all blocks whose rule holds. If two blocks set the same name, the one with the higher score
-    /// wins, and on a tie the first.
+    /// wins, and on a tie the first. The values already in <paramref name="known"/> override those of every block.
     /// </summary>
-    /// <param name="known">Values that come before those of the blocks.</param>
     public Values Evaluate(IReadOnlyList<AttributeBlock> blocks, Values known = default)
     {
         // Sort only if the blocks are out of order.
@@ -76,6 +75,7 @@ internal readonly record struct RuleContext(long Now)
     private bool Holds(AttributeCondition condition)
     {
         var actual = NodeAttributes[condition.Attribute];
+        // The condition's value is a literal, or the name of a parameter or meta attribute of the resource.
         var wanted = condition.Source switch
         {
             "param" => condition.Value is null ? null : Parameters[condition.Value],
@@ -130,6 +130,7 @@ internal readonly record struct RuleContext(long Now)
         var two = right.Split('.');
         for (var index = 0; index < Math.Max(one.Length, two.Length); index++)
         {
+            // A missing or non-numeric part counts as 0.
             _ = int.TryParse(one.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var a);
             _ = int.TryParse(two.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var b);
             if (a != b) return a.CompareTo(b);

@@ -6,6 +6,7 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 public static class RuleText
 {
+    /// <summary>The deepest nesting of parentheses that a rule may have.</summary>
     public const int MaxDepth = 64;
 
     private static readonly string[] Comparisons = ["lt", "gt", "lte", "gte", "eq", "ne"];
@@ -17,10 +18,15 @@ public static class RuleText
         var text = string.Join(' ', words).Replace("(", " ( ", StringComparison.Ordinal)
             .Replace(")", " ) ", StringComparison.Ordinal);
         var rest = new Queue<string>(text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        return !IsTooDeep(text) && ReadAny(rest) is { } rule && rest.Count == 0 ? rule : null;
+        if (IsTooDeep(text)) return null;
+        var rule = ReadAny(rest);
+        return rest.Count == 0 ? rule : null;
     }
 
-    /// <summary>Rules are read and evaluated by recursion, so their depth has a limit.</summary>
+    /// <summary>
+    /// Whether parentheses nest deeper than <see cref="MaxDepth"/>. The limit protects the stack, because rules are
+    /// parsed and evaluated recursively.
+    /// </summary>
     public static bool IsTooDeep(string text)
     {
         var depth = 0;
@@ -57,6 +63,7 @@ public static class RuleText
 
     private static Rule? ReadAll(Queue<string> rest) => ReadList(rest, "and", ReadOne);
 
+    /// <summary>Parses one or more operands separated by <paramref name="word"/>. Returns null on an error.</summary>
     private static Rule? ReadList(Queue<string> rest, string word, Func<Queue<string>, Rule?> readPart)
     {
         var parts = new List<Rule>();
@@ -70,6 +77,7 @@ public static class RuleText
         return parts.Count == 1 ? parts[0] : Of(word == "or", [.. parts.Select(AsCondition)]);
     }
 
+    /// <summary>Parses a rule in parentheses, a date condition or an attribute condition.</summary>
     private static Rule? ReadOne(Queue<string> rest)
     {
         if (!rest.TryDequeue(out var first)) return null;
@@ -82,8 +90,13 @@ public static class RuleText
             return Of(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
         if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
-        var type = rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")") ? value : "";
-        if (type != "") value = rest.Dequeue();
+        var type = "";
+        if (rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")"))
+        {
+            type = value;
+            value = rest.Dequeue();
+        }
+
         return Of(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);
     }
 

@@ -17,6 +17,7 @@ internal readonly struct Values
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, string>> All => Pairs;
 
+    // The backing field is null in the struct's default value, which is the empty map.
     private KeyValuePair<string, string>[] Pairs => field ?? [];
 
     public string? this[string name] => Find(Pairs, name) is >= 0 and var index ? Pairs[index].Value : null;
@@ -24,11 +25,13 @@ internal readonly struct Values
     public static Values Of(params KeyValuePair<string, string>[] pairs) => default(Values).And(pairs);
 
     /// <summary>
-    /// Returns these values plus more. An existing value wins, so add the more specific values first.
+    /// Returns these values plus those of <paramref name="more"/>. An existing value wins, so add the more specific
+    /// values first.
     /// </summary>
     public Values And(IReadOnlyList<KeyValuePair<string, string>> more)
     {
         if (more.Count == 0) return this;
+        // Share the caller's array if it can be used as it is.
         if (Pairs.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
         var all = new KeyValuePair<string, string>[Pairs.Length + more.Count];
         var count = Pairs.Length;
@@ -38,8 +41,9 @@ internal readonly struct Values
             Invariant.That(more[i].Key.Length > 0);
             var index = Find(all.AsSpan(0, count), more[i].Key);
             if (index >= 0) continue;
-            Array.Copy(all, ~index, all, ~index + 1, count - ~index);
-            all[~index] = more[i];
+            var insertAt = ~index;
+            Array.Copy(all, insertAt, all, insertAt + 1, count - insertAt);
+            all[insertAt] = more[i];
             count++;
         }
 

@@ -45,8 +45,10 @@ internal sealed class BetterPlacement
                 _componentOf[_model.Related[resource.Index]] = SharedCapacity;
     }
 
-    /// <param name="compute">Makes a schedule with these further bans.</param>
-    /// <returns>The original if no placement is found that runs more.</returns>
+    /// <summary>
+    /// Returns a schedule that runs more than the original, or the original if none is found.
+    /// <paramref name="compute"/> computes a schedule with additional bans.
+    /// </summary>
     public static ClusterSchedule Find(ClusterSchedule original, Func<List<Wish>, ClusterSchedule> compute)
     {
         List<ResourceRole>? goals = null;
@@ -86,12 +88,14 @@ internal sealed class BetterPlacement
         }
     }
 
+    /// <summary>Returns the first solution whose goal the schedule misses, or else the last solution.</summary>
     private static PlacementSolution Culprit(
         List<PlacementSolution> solutions, ClusterSchedule schedule, TrialPlacement placement) =>
         solutions.Find(each => schedule.NodesAfter(each.Goal).Count < placement[each.Goal].Count) ?? solutions[^1];
 
     private int ComponentOf(int resource) => _componentOf[_model.Related[resource]];
 
+    /// <summary>Adds as many instances of each goal to the placement as possible, and returns the solutions.</summary>
     private List<PlacementSolution> Search(List<ResourceRole> goals, TrialPlacement placement)
     {
         var search = new PlacementSearch(_model.PlacementRules, _options, placement);
@@ -99,9 +103,11 @@ internal sealed class BetterPlacement
         var rejected = _rejected.ToLookup(changes => changes[0]);
         List<PlacementSolution> solutions = [];
         foreach (var goal in goals)
-            while (search.Solve(goal, budget, changes => rejected[changes[0]].Any(changes.SequenceEqual)) is { } found)
+            while (search.Solve(goal, budget, IsRejected) is { } found)
                 solutions.Add(found);
         return solutions;
+
+        bool IsRejected(PlacementChange[] candidate) => rejected[candidate[0]].Any(candidate.SequenceEqual);
     }
 
     /// <summary>Bans each role of the changed components from all nodes but those of the placement.</summary>
@@ -115,6 +121,7 @@ internal sealed class BetterPlacement
         {
             var first = group.Members[0].Index;
             if (byComponent[ComponentOf(first)].FirstOrDefault() is not { } solution) continue;
+            // The bans name the goal for which the group was moved, so that explanations can show it.
             var goal = byChange[first].DefaultIfEmpty(solution.Goal).Last();
             var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
             var nodes = _model.Cluster.AllNodes;
@@ -124,9 +131,11 @@ internal sealed class BetterPlacement
             {
                 var own = placement[new ResourceRole(member.Index)];
                 if (!own.Contains(nodes))
-                    bans.Add(new Wish(
-                        group.Index, member.Index == first ? -1 : member.Index, nodes - own, Score.MinusInfinity,
-                        Role.Unknown, reason));
+                {
+                    var memberIndex = member.Index == first ? -1 : member.Index;
+                    bans.Add(new Wish(group.Index, memberIndex, nodes - own, Score.MinusInfinity, Role.Unknown, reason));
+                }
+
                 nodes &= own;
             }
 
@@ -138,7 +147,7 @@ internal sealed class BetterPlacement
         return bans;
     }
 
-    /// <summary>The components in which the schedule runs less than was proposed, or interrupts more.</summary>
+    /// <summary>Returns the components in which the schedule runs less than was proposed, or interrupts more.</summary>
     private SortedSet<int> FindFailedComponents(
         ClusterSchedule schedule, TrialPlacement placement, List<PlacementSolution> solutions)
     {

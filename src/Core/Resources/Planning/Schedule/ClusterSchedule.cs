@@ -6,6 +6,8 @@ namespace Ocf.Resources;
 
 /// <summary>One step of a schedule.</summary>
 /// <param name="Resource">The resource index; -1 for a pseudo-action, which no node executes.</param>
+/// <param name="Node">The node that executes the step.</param>
+/// <param name="Action">The agent action to run.</param>
 /// <param name="After">The positions of the steps that must come first.</param>
 internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAction Action, int[] After);
 
@@ -29,6 +31,9 @@ internal sealed class ClusterSchedule
     private readonly NodeSet[] _nodesAfter;
     private ILookup<int, Instance>? _instances;
 
+    /// <summary>
+    /// Runs the scheduler once. <paramref name="grounded"/> has the indexes of the groups that must not migrate live.
+    /// </summary>
     private ClusterSchedule(PlanningInput input, List<int> grounded, IEnumerable<Wish> intents)
     {
         Input = input;
@@ -70,6 +75,7 @@ internal sealed class ClusterSchedule
 
     private ILookup<int, Wish> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
 
+    /// <summary>Computes the schedule, and again with additional bans if a move in it would undo itself.</summary>
     public static ClusterSchedule Of(PlanningInput input)
     {
         var schedule = ComputeWithSearch(input, input.DynamicScores);
@@ -87,8 +93,8 @@ internal sealed class ClusterSchedule
 
     /// <summary>
     /// Computes a schedule in which a service leaves a node where it keeps failing only if that stops neither it nor a
-    /// related resource. A service that restarts often is better than none
-    /// (a-unit-that-keeps-dying-stays-if-it-has-no-other-node).
+    /// related resource. A service that restarts often is better than none (scenario
+    /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). An avoidance is the score that drives it off that node.
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
     private static (ClusterSchedule, List<Wish>) ComputeWithAvoidances(PlanningInput input, List<Wish> intents)
@@ -99,6 +105,7 @@ internal sealed class ClusterSchedule
         var others = intents.FindAll(static each => !IsAvoidance(each));
         var staying = Compute(input, others);
         var related = input.Model.Related;
+        // The sets of related resources that would run on fewer nodes because of an avoidance.
         int[] harmed =
         [
             .. from resource in Enumerable.Range(0, related.Length)
@@ -116,7 +123,8 @@ internal sealed class ClusterSchedule
     private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> intents)
     {
         // A group whose live migration would deadlock is stopped and started instead. Repeat until no deadlock is left.
-        for (List<int> grounded = [];;)
+        List<int> grounded = [];
+        while (true)
         {
             var schedule = new ClusterSchedule(input, grounded, intents);
             if (MigrationDeadlock.Find(input, schedule.Steps) is not { } stuck) return schedule;
@@ -134,12 +142,17 @@ internal sealed class ClusterSchedule
 
     /// <summary>What locations and commands add to the promotion score of the resource on that node.</summary>
     public int PromotionPreferenceOn(int resource, NodeId node) => Instances[resource].Take(1)
-        .SelectMany(each => each.PromotionPreferences).Where(each => Model.IdOf(each.Node) == node)
+        .SelectMany(each => each.PromotionPreferences)
+        .Where(each => Model.IdOf(each.Node) == node)
         .Aggregate(0, (sum, each) => Score.Add(sum, each.Score));
 
-    /// <summary>Where a failure or a lost ticket holds the resource, so that nothing may start after it.</summary>
-    public NodeSet BlockedOn(int resource) => Instances[resource].Where(each => each.IsBlocked || each.IsFrozen)
-        .SelectMany(each => each.RunningOn).Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.IdOf(node));
+    /// <summary>
+    /// Returns the nodes on which a failure or a lost ticket freezes the resource, so that nothing may start after it.
+    /// </summary>
+    public NodeSet BlockedOn(int resource) => Instances[resource]
+        .Where(each => each.IsBlocked || each.IsFrozen)
+        .SelectMany(each => each.RunningOn)
+        .Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.IdOf(node));
 
     public bool AreAlike(NodeId one, NodeId other, string attribute) =>
         ColocationScores.AreAlike(_initial.NodeOf(one), _initial.NodeOf(other), attribute);
@@ -208,23 +221,29 @@ internal sealed class ClusterSchedule
         var step = steps.StopOn(here) is { IsPlanned: true } stop ? stop : steps.Demotes.FirstOrDefault();
         if (step?.Cause is { } cause) return new(ReasonKind.Dependency, NameOf(cause));
         if (step?.Action != AgentAction.Demote) return new(ReasonKind.Restart, instance.Definition.Id);
-        foreach (var (at, score, reason) in instance.PromotionPreferences)
-            if (at == here && score <= Score.MinusInfinity)
-                return reason;
-        return instance.Top.Primitives.FirstOrDefault(each => each.NextRole == Role.Promoted && each.Target != here
-            && each.Role != Role.Promoted) is { } successor
-            ? ReasonToPrefer(successor.Target, group, node)
-            : new(ReasonKind.NotPromotable);
+        return GetDemotionReason(instance, here, group, node);
     }
 
+    private Reason GetDemotionReason(Instance instance, Node here, ResourceGroup group, NodeId node)
+    {
+        foreach (var (preferenceNode, score, reason) in instance.PromotionPreferences)
+            if (preferenceNode == here && score <= Score.MinusInfinity)
+                return reason;
+        var successor = instance.Top.Primitives.FirstOrDefault(
+            each => each.NextRole == Role.Promoted && each.Target != here && each.Role != Role.Promoted);
+        if (successor is null) return new(ReasonKind.NotPromotable);
+        return ReasonToPrefer(successor.Target, group, node);
+    }
+
+    /// <summary>Explains why the group goes to <paramref name="target"/>, which is null if it goes nowhere.</summary>
     private Reason ReasonToPrefer(Node? target, ResourceGroup group, NodeId previous)
     {
         if (target is null) return new(ReasonKind.Surplus);
         if (Attracts(ReasonKind.Move, group, Model.IdOf(target))) return new(ReasonKind.Move, target.Name);
-        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target))
-            && !Attracts(ReasonKind.Unsteady, group, previous)
-            ? new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous))
-            : new(ReasonKind.BetterScore, target.Name);
+        var leavesUnsteadyNode = Attracts(ReasonKind.Unsteady, group, Model.IdOf(target))
+            && !Attracts(ReasonKind.Unsteady, group, previous);
+        if (leavesUnsteadyNode) return new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous));
+        return new(ReasonKind.BetterScore, target.Name);
     }
 
     private static string NameOf(Instance resource) =>

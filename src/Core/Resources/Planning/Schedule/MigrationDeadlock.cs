@@ -21,12 +21,16 @@ internal static class MigrationDeadlock
         if (!steps.Any(step => step.Action == AgentAction.MigrateFrom)) return null;
         var crowded = model.Cluster.AllNodes.Where(node => IsCrowded(input, steps, node));
         if (!steps.Any(MigratesWithRival)) return null;
+
+        // The positions of the steps that have not run, in ascending order. Remove each step that can run.
         var open = Enumerable.Range(0, steps.Length).ToList();
         while (open.FindIndex(CanBeTaken) is >= 0 and var next) open.RemoveAt(next);
         // A schedule leaves out steps that wait for each other, so only a rival can hold up the first one.
         Invariant.That(open.Count == 0 || open.Exists(other => MakesRoomFor(steps[other], steps[open[0]])));
-        return open.Select(index => steps[index]).Where(MigratesWithRival)
-            .Select(step => model.GroupOf(step.Resource)).FirstOrDefault();
+        return open.Select(index => steps[index])
+            .Where(MigratesWithRival)
+            .Select(step => model.GroupOf(step.Resource))
+            .FirstOrDefault();
 
         bool CanBeTaken(int index) => !steps[index].After.Any(before => open.BinarySearch(before) >= 0)
             && !open.Exists(other => MakesRoomFor(steps[other], steps[index]));
@@ -52,6 +56,7 @@ internal static class MigrationDeadlock
         }
     }
 
+    /// <summary>Whether one step ends a role that is anti-colocated with the role that the other begins.</summary>
     private static bool EndsRivalRole(SchedulerModel model, ScheduledStep end, ScheduledStep begin) =>
         begin.Action is AgentAction.MigrateFrom or AgentAction.Start or AgentAction.Promote
         && end.Action is AgentAction.Stop or AgentAction.Demote
@@ -63,13 +68,14 @@ internal static class MigrationDeadlock
     {
         var cluster = input.Model.Cluster;
         if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return false;
-        var coming =
-            steps.Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
+        var coming = steps
+            .Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
             .ToLookup(step => step.Resource);
-        return cluster.Resources
+        var needsByAttribute = cluster.Resources
             .Where(each => input[each.Index, node].State != CopyState.Stopped || coming.Contains(each.Index))
-            .SelectMany(each => each.Utilization).GroupBy(need => need.Key, need => (long)need.Value)
-            .Any(needs =>
-                needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == needs.Key).Value);
+            .SelectMany(each => each.Utilization)
+            .GroupBy(need => need.Key, need => (long)need.Value);
+        return needsByAttribute.Any(needs =>
+            needs.Sum() > cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == needs.Key).Value);
     }
 }

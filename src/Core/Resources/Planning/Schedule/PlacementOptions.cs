@@ -17,7 +17,8 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Insisted)
     public static OwnPreference[] Read(ClusterState state, SchedulerModel model)
     {
         var all = new OwnPreference[model.Related.Length];
-        foreach (var instance in state.Options.StopAll ? [] : state.Primitives)
+        if (state.Options.StopAll) return all;
+        foreach (var instance in state.Primitives)
         {
             if (instance.Settings.TargetRole == Role.Stopped || !Placement.IsManaged(instance)) continue;
             var (allowed, insisted) = all[instance.Definition.Index];
@@ -91,7 +92,7 @@ internal sealed class PlacementOptions
             : own.Insisted.Contains(node) && _schedule.NodesAfter(role).Contains(node);
     }
 
-    /// <summary>Where the role is active, and yet nothing may start after it.</summary>
+    /// <summary>Returns the nodes on which the role is blocked or frozen, so that nothing may start after it.</summary>
     public NodeSet Unusable(ResourceRole role) => _schedule.BlockedOn(role.Resource);
 
     /// <summary>
@@ -136,6 +137,7 @@ internal sealed class PlacementOptions
         var lowest = best.Concat(schedule.NodesAfter(role).Select(AgentScore)).Min();
         return candidates.Where(node => AgentScore(node) >= lowest);
 
+        // Sums the promotion scores of the group's members. Null if no agent has set one on that node.
         int? AgentScore(NodeId node)
         {
             int? sum = null;

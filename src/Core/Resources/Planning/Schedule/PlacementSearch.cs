@@ -2,8 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The changes by which one more instance of a role can run.</summary>
-/// <param name="Movable">The indexes of the roles that may be interrupted for that.</param>
+/// <summary>
+/// The changes that let one more instance of the goal run. <paramref name="Movable"/> has the indexes of the roles that
+/// may be interrupted for that.
+/// </summary>
 internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Changes, SortedSet<int> Movable);
 
 /// <summary>
@@ -14,7 +16,7 @@ internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Ch
 /// </summary>
 internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions options, TrialPlacement placement)
 {
-    /// <summary>Limits the recursion.</summary>
+    /// <summary>The most changes in one solution, which limits the depth of the recursion.</summary>
     private const int MaxChanges = 256;
 
     /// <summary>The changes on the current search path. The first one adds the goal.</summary>
@@ -23,11 +25,16 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <summary>The running instances that the schedule would have stopped, and that a solution has kept.</summary>
     private readonly SortedSet<(int Role, int Node)> _kept = [];
 
-    // The state of the current call of Solve: the indexes of the roles that may be interrupted, the test for refused
-    // solutions, the worst interruption allowed in this pass, and how many more rules and alternatives it may examine.
+    // The remaining fields are the state of the current call of Solve.
+
+    /// <summary>The indexes of the roles that may be interrupted.</summary>
     private SortedSet<int> _movable = [];
     private Predicate<PlacementChange[]> _isRejected = _ => false;
+
+    /// <summary>The worst interruption that the current pass allows.</summary>
     private Interruption _interruption;
+
+    /// <summary>How many more rules and alternatives the current pass may examine.</summary>
     private int _budget;
 
     /// <summary>What a solution may interrupt. The milder kinds are tried first.</summary>
@@ -38,7 +45,11 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         Demotion,
     }
 
-    /// <summary>Changes the placement if it finds a solution.</summary>
+    /// <summary>
+    /// Searches for a way to add one instance of the goal. Applies the solution to the placement and returns it, or
+    /// returns null and leaves the placement as it was.
+    /// </summary>
+    /// <param name="goal">The role that is to gain an instance.</param>
     /// <param name="budget">How many rules and alternatives each kind of interruption may examine.</param>
     /// <param name="isRejected">Whether the scheduler has refused these changes before.</param>
     public PlacementSolution? Solve(ResourceRole goal, int budget, Predicate<PlacementChange[]> isRejected)
@@ -66,7 +77,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <summary>The roles with which the goal, or a prerequisite of it that is down too, must share a node.</summary>
     private SortedSet<int> FindMovable(ResourceRole goal)
     {
-        SortedSet<int> movable = [], visited = [goal.Index];
+        SortedSet<int> movable = [];
+        SortedSet<int> visited = [goal.Index];
         var open = new Queue<ResourceRole>([goal]);
         while (open.TryDequeue(out var role) && _budget > 0)
             foreach (var rule in rules.WithDependent(role).Where(each => !each.IsApart || each.Influences))
@@ -115,8 +127,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         for (; next < _changes.Count; next++)
         {
             var (role, node, isAdded) = _changes[next];
-            if ((isAdded ? FindConflictOfAddition(role, node) : FindConflictOfRemoval(role)) is { } alternatives)
-                return TryAny(alternatives, next);
+            var alternatives = isAdded ? FindConflictOfAddition(role, node) : FindConflictOfRemoval(role);
+            if (alternatives is not null) return TryAny(alternatives, next);
         }
 
         return !_isRejected([.. _changes]);
@@ -125,12 +137,13 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     private bool IsPermitted(PlacementChange change)
     {
         var (role, node, isAdded) = change;
+        // Change each instance at most once on a path, or the search would undo its own changes.
         if (_changes.Exists(each => each.Role == role && each.Node == node)) return false;
         if (isAdded) return options.Allowed(role).Contains(node);
         if (options.IsPinned(role, node)) return false;
         if (!IsHealthy(role, node)) return true;
-        return _interruption >= (role.IsPromoted ? Interruption.Demotion : Interruption.Move)
-            && _movable.Contains(role.Index) && !RestartsOtherService(role);
+        var required = role.IsPromoted ? Interruption.Demotion : Interruption.Move;
+        return _interruption >= required && _movable.Contains(role.Index) && !RestartsOtherService(role);
     }
 
     private bool IsHealthy(ResourceRole role, NodeId node) =>
@@ -138,13 +151,19 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
 
     /// <summary>
     /// Whether moving a single resource would restart a healthy user that is ordered after it. Clones are left to the
-    /// scheduler to judge.
+    /// scheduler to judge. If the budget runs out, it assumes a restart.
     /// </summary>
-    private bool RestartsOtherService(ResourceRole role) => options.MaxInstances(role with { IsPromoted = false }) == 1
-        && rules.WithPrimary(role).Any(rule => !TrySpendBudget()
-            || (rule is { IsOrder: true, Primaries: [_] } && !_movable.Contains(rule.Dependent.Index)
-                && !options.Undisturbed(rule.Dependent).IsEmpty));
+    private bool RestartsOtherService(ResourceRole role)
+    {
+        if (options.MaxInstances(role with { IsPromoted = false }) != 1) return false;
+        return rules.WithPrimary(role).Any(rule => !TrySpendBudget() || RestartsDependent(rule));
+    }
 
+    private bool RestartsDependent(PlacementRule rule) => rule is { IsOrder: true, Primaries: [_] }
+        && !_movable.Contains(rule.Dependent.Index)
+        && !options.Undisturbed(rule.Dependent).IsEmpty;
+
+    /// <summary>Checks an added instance against the instance limit, the rules and the node's capacity.</summary>
     /// <returns>
     /// The alternative changes that could resolve the first conflict. Null means that there is no conflict, and an
     /// empty list that the search must give up. The other <c>FindConflict</c> methods do the same.
@@ -158,9 +177,9 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         foreach (var rule in rules.WithPrimary(role))
         {
             if (!TrySpendBudget()) return [];
-            if (rule.IsApart && (placement[rule.Dependent] & options.Alike(node, rule.Attribute))
-                is { IsEmpty: false } rivals)
-                return Removals(rule.Dependent, rivals);
+            if (!rule.IsApart) continue;
+            var rivals = placement[rule.Dependent] & options.Alike(node, rule.Attribute);
+            if (!rivals.IsEmpty) return Removals(rule.Dependent, rivals);
         }
 
         return placement.FindShortage(role, node) is { } capacity ? Evictions(node, capacity) : null;
@@ -169,7 +188,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     private IEnumerable<PlacementChange>? FindConflictOfRemoval(ResourceRole role)
     {
         // The goal must gain an instance, and other roles must not lose one.
-        var balance = _changes.Sum(each => each.Role != role ? 0 : each.IsAdded ? 1 : -1);
+        var balance = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
         if (balance < (isGoal ? 1 : 0) && !GivesWayToGoal(role)) return Additions(role, options.Allowed(role));
         foreach (var rule in rules.WithPrimary(role).Where(each => !each.IsApart))
@@ -212,6 +231,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         var present = NodeSet.Empty;
         foreach (var primary in rule.Primaries) present |= placement[primary] - options.Unusable(primary);
         if (present.Overlaps(scope) && present.Count >= rule.MinInstances) return null;
+        // If a primary is within the scope already, only the count is too low, and any node will do.
         var wanted = present.Overlaps(scope) ? options.Alike(node, attribute: null) : scope;
         return rule.Primaries.SelectMany(primary => Additions(primary, wanted)).Append(giveUp);
     }

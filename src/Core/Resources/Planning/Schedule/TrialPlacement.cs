@@ -49,11 +49,16 @@ internal sealed class TrialPlacement
 
     public void Undo(PlacementChange change) => Apply(change with { IsAdded = !change.IsAdded });
 
-    /// <summary>A kind of capacity that the role uses and of which that node has too little; null if it fits.</summary>
+    /// <summary>
+    /// Returns the name of a capacity that the role uses and that is overcommitted on the node, or null if it fits.
+    /// </summary>
     public string? FindShortage(ResourceRole role, NodeId node) => UtilizationOf(role)
         .FirstOrDefault(need => need.Value > 0 && _free[node.Index].GetValueOrDefault(need.Key) < 0).Key;
 
-    /// <summary>The first resource from that index on that uses capacity there; null if none does.</summary>
+    /// <summary>
+    /// Returns the lowest resource index, starting at <paramref name="from"/>, that uses capacity on the node; null if
+    /// there is none.
+    /// </summary>
     public int? NextConsumer(NodeId node, int from)
     {
         foreach (var resource in _consumers[node.Index].GetViewBetween(from, int.MaxValue)) return resource;

@@ -7,12 +7,14 @@ namespace Ocf.Resources;
 /// <summary>
 /// Prevents moves that would undo themselves (paper 4.4.5). An instance has no promotion score while it restarts. If a
 /// move depends on that score and also causes the restart, the next schedule reverts the move, and the instance
-/// restarts for ever (a-move-does-not-restart-the-instance-whose-score-it-needs).
+/// restarts for ever (scenario a-move-does-not-restart-the-instance-whose-score-it-needs).
 /// </summary>
 internal static class VanishingScores
 {
-    /// <param name="compute">Makes the schedule for another input.</param>
-    /// <returns>Bans that keep in place the healthy resources which only those scores would move.</returns>
+    /// <summary>
+    /// Returns bans that keep healthy resources in place if only the scores that are about to vanish would move them.
+    /// <paramref name="compute"/> computes the schedule for another input.
+    /// </summary>
     public static List<Wish> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
@@ -23,7 +25,9 @@ internal static class VanishingScores
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
         var restarted = stops
             .Where(stop => schedule.NodesAfter(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
-            .Select(stop => stop.Resource).DistinctBy(resource => input.Model.Related[resource]).ToList();
+            .Select(stop => stop.Resource)
+            .DistinctBy(resource => input.Model.Related[resource])
+            .ToList();
         if (restarted.Count == 0) return [];
 
         // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
@@ -45,7 +49,10 @@ internal static class VanishingScores
         return bans;
     }
 
-    /// <returns>The nodes that the next schedule does not give to the role, if only this schedule moves it.</returns>
+    /// <summary>
+    /// If this schedule moves the role but the next one would not, returns the nodes that the next one does not give to
+    /// the role. Otherwise returns null.
+    /// </summary>
     private static NodeSet? FindUnusedNodes(ResourceRole role, ClusterSchedule schedule, ClusterSchedule next)
     {
         var running = schedule.Input.RunningOn(role);

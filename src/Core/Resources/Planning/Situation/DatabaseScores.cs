@@ -40,20 +40,23 @@ internal static class DatabaseScores
     /// <summary>
     /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
     /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the
-    /// administrator who frees space.
+    /// administrator who frees space. The node gets the bonus only with at least the <paramref name="needed"/> space.
     /// </summary>
-    /// <param name="needed">The least room with which this node gets the bonus.</param>
     private static int BonusFor(DatabaseState state, NodeSet present, NodeId node, DiskRoom needed)
     {
         var isAnyFull = state.ReportsOf(present).Any(each => each.Copy.Room == DiskRoom.Full);
-        return isAnyFull && state.ReportOf(node)?.Copy is { } own && own.Room <= needed && Succession.CanServe(own)
-            ? RoomBonus
-            : 0;
+        if (!isAnyFull || state.ReportOf(node)?.Copy is not { } own) return 0;
+        // DiskRoom is ordered from most to least free space.
+        return own.Room <= needed && Succession.CanServe(own) ? RoomBonus : 0;
     }
 
-    private static bool MustStepDown(DatabaseRecord record, NodeId node) => record.Procedure is { } procedure
-        && (procedure.HoldsElections
-            || (procedure.Stage == DatabaseStage.Switching && !record.IsElecting && record.Primary?.Node == node));
+    /// <summary>Whether a procedure in progress requires a primary on this node to give up its role.</summary>
+    private static bool MustStepDown(DatabaseRecord record, NodeId node)
+    {
+        if (record.Procedure is not { } procedure) return false;
+        if (procedure.HoldsElections) return true;
+        return procedure.Stage == DatabaseStage.Switching && !record.IsElecting && record.Primary?.Node == node;
+    }
 
     /// <summary>The members on which an instance of the database would answer an election.</summary>
     public static NodeSet KeepersOf(this in Situation situation, int resource) => situation.Members

@@ -11,14 +11,14 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// Colocations between the instances would keep the limit too. But an instance that has lost its node would then push a
-/// later one off its node (an-instance-without-room-does-not-displace-another).
+/// later one off its node (scenario an-instance-without-room-does-not-displace-another).
 /// </remarks>
 internal static class InstanceLimits
 {
     /// <summary>
     /// Returns the members without room for the instance. If a node has too many, those with the lowest numbers stay.
+    /// <paramref name="admitted"/> has the starts that are about to be ordered, which the situation does not show yet.
     /// </summary>
-    /// <param name="admitted">Starts that are about to be ordered, which the situation does not show yet.</param>
     public static NodeSet FullFor(
         ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admitted = null)
     {
@@ -54,9 +54,9 @@ internal static class InstanceLimits
     }
 
     /// <summary>
-    /// Returns a colocation's influence, which is always false for an instance. Otherwise the instance would keep
-    /// pulling its primary away from each node that other instances have filled
-    /// (instances-do-not-chase-the-resource-that-they-run-with).
+    /// Returns whether a colocation's dependent influences where its primary is placed, or null for the default. An
+    /// instance never does. Otherwise it would keep pulling its primary away from each node that other instances have
+    /// filled (scenario instances-do-not-chase-the-resource-that-they-run-with).
     /// </summary>
     public static bool? InfluenceOf(ColocationConstraint colocation, ClusterConfiguration configuration) =>
         configuration.Groups[configuration.FindGroupWith(colocation.Dependent)] switch

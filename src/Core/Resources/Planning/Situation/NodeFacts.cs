@@ -36,7 +36,7 @@ internal sealed class NodeFacts
     /// <summary>The attributes by node. Each change creates a new list.</summary>
     public IReadOnlyList<IReadOnlyList<(string Name, string Value)>> All { get; private set; }
 
-    /// <returns>True if an attribute that rules read may have changed.</returns>
+    /// <summary>Applies a change of attributes. Returns true if one that rules read may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         var isNew = false;

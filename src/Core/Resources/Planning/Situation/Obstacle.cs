@@ -8,28 +8,74 @@ public enum ObstacleKind
 {
     /// <summary>Nothing: it runs.</summary>
     None,
+
+    /// <summary>This node is not the coordinator, so it has no plan.</summary>
     NotCoordinator,
+
+    /// <summary>This partition has no quorum.</summary>
     NoQuorum,
+
+    /// <summary>The coordinator has yet to learn which nodes are known to be off.</summary>
     WaitsForFencingState,
+
+    /// <summary>Some members have yet to report what runs on them.</summary>
     WaitsForReports,
+
+    /// <summary>A probe has yet to find out whether the resource runs.</summary>
     WaitsForProbe,
+
+    /// <summary>An action for the resource is planned or under way.</summary>
     WaitsForAction,
+
+    /// <summary>The resource may still run on a node that is not yet confirmed off.</summary>
     WaitsForFencing,
+
+    /// <summary>The resource may run on a node that has yet to join.</summary>
     WaitsForUnseen,
+
+    /// <summary>The group is disabled.</summary>
     Disabled,
+
+    /// <summary>An agent reports that the resource's configuration is invalid.</summary>
     Invalid,
+
+    /// <summary>Every node is ruled out for the group.</summary>
     NoNodeMayRunIt,
+
+    /// <summary>A stop has failed, and the node cannot be fenced.</summary>
     StopFailed,
+
+    /// <summary>The cluster neither starts nor stops the group.</summary>
     Unmanaged,
+
+    /// <summary>A resource has failed and is left as it is (<c>on-fail: block</c>).</summary>
     Blocked,
+
+    /// <summary>A resource has failed and stays stopped (<c>on-fail: stop</c>).</summary>
     KeptDown,
+
+    /// <summary>This cluster does not hold a ticket that the group needs.</summary>
     NoTicket,
+
+    /// <summary>The cluster property <c>stop-all-resources</c> is set.</summary>
     AllStopped,
+
+    /// <summary>The group runs on several nodes, and <c>multiple-active</c> forbids a recovery.</summary>
     RunsTwice,
+
+    /// <summary>The group ran on several nodes, and stays stopped until an operator cleans it up.</summary>
     RanTwice,
+
+    /// <summary>The group is locked to a node that has left (<c>shutdown-lock</c>).</summary>
     ShutdownLock,
+
+    /// <summary>The coordinator waits for the replicated state, which says whether the group may run.</summary>
     WaitsForState,
+
+    /// <summary>The group may still run on a node that has detached.</summary>
     Detached,
+
+    /// <summary>This partition lacks the quorum of the group's zone.</summary>
     NoZoneQuorum,
 
     /// <summary>A mandatory order forbids its next step, and nothing is planned that would change that.</summary>
@@ -39,7 +85,10 @@ public enum ObstacleKind
 /// <summary>
 /// Why a group does not run in full. It is stored as values, and turned into a sentence only on request.
 /// </summary>
-/// <param name="Resource">Index of the member that is meant, or -1.</param>
+/// <param name="Kind">The kind of obstacle.</param>
+/// <param name="Resource">The index of the resource concerned, or -1.</param>
+/// <param name="Nodes">The nodes concerned, such as those that are waited for.</param>
+/// <param name="Detail">Text for the sentence, such as a failure reason, or the name of a ticket or zone.</param>
 public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet Nodes, string Detail)
 {
     public static Obstacle Of(ObstacleKind kind, NodeSet nodes = default, int resource = -1, string detail = "") =>
@@ -50,6 +99,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
         or ObstacleKind.WaitsForProbe or ObstacleKind.WaitsForAction or ObstacleKind.WaitsForFencing
         or ObstacleKind.WaitsForUnseen or ObstacleKind.WaitsForState;
 
+    /// <summary>Returns a sentence for operators, which includes the remedy if there is one.</summary>
     public string Describe(ClusterConfiguration configuration)
     {
         // The sentences name what an operator has to fix, and the nodes that are waited for.

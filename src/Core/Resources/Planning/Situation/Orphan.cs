@@ -3,15 +3,19 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>An instance of a deleted resource on a member.</summary>
-/// <param name="IsOrdered">The coordinator has ordered the action that fits its state.</param>
+/// <summary>An instance of a resource that was deleted from the configuration, and is still on a member.</summary>
+/// <param name="Node">The member that has the instance.</param>
+/// <param name="Status">What that member reports about it.</param>
+/// <param name="IsOrdered">Whether the coordinator has ordered the next action for it.</param>
 internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered = false)
 {
+    /// <summary>The finding that is reported to operators if an orphan could not be stopped.</summary>
     public static readonly FindingKind StopFailed = new(
         "deleted-resource-stop-failed",
         "knows that the deleted {resource} could not be stopped on {place} ({why}): {remedy}",
         "stop it by hand") { Form = FindingForm.Shared };
 
+    /// <summary>The finding that is reported to operators while an orphan has yet to be stopped.</summary>
     public static readonly FindingKind NotStopped = new(
         "deleted-resource-runs", "knows that the deleted {resource} has yet to be stopped on {place}",
         "wait, or end the maintenance or the failed stop of a dependent that keeps it running")
@@ -23,6 +27,7 @@ internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered =
 
     public bool HasFailedToStop => Status.State == ResourceState.StopFailed;
 
+    /// <summary>Whether an action is ordered or under way, or the state is not known yet.</summary>
     public bool IsBusy => IsOrdered || Status.State == ResourceState.Unknown || Status.State.IsChanging();
 
     public Finding FindingIn(ClusterConfiguration configuration) => HasFailedToStop

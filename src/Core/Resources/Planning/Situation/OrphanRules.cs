@@ -9,11 +9,12 @@ namespace Ocf.Resources;
 internal static class OrphanRules
 {
     /// <summary>
-    /// The configured roles that were ordered after an orphan. They end first, and begin again once it is gone.
+    /// Returns the configured roles that were ordered after an orphan. They stop first, and start again once it is gone.
     /// </summary>
     public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
         situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);
 
+    /// <summary>Returns the orphans that maintenance of the cluster or of their node does not protect.</summary>
     public static IEnumerable<Orphan> Managed(Situation situation) => situation.Orphans.Where(
         each => !situation.Configuration.Properties.MaintenanceMode && !situation.Maintenance.Contains(each.Node));
 
@@ -21,7 +22,7 @@ internal static class OrphanRules
 
     /// <summary>
     /// Returns the ids of the resources that the given orphans were ordered after. If two resources were deleted one
-    /// after the other, only the first one knows of their order.
+    /// after the other, only the first one knows of their order, so both directions are searched.
     /// </summary>
     public static SortedSet<string> NeededBy(Orphan[] users, Orphan[] all)
     {
@@ -31,10 +32,11 @@ internal static class OrphanRules
         return Names(prerequisites.Concat(providers.Select(each => each.Id)));
     }
 
-    /// <summary>The orphans that a stop or fencing is going to end without an operator.</summary>
+    /// <summary>Returns the orphans that a stop or fencing will end without help from an operator.</summary>
     public static Orphan[] FindEnding(Situation situation, NodeSet toFence)
     {
         var all = Managed(situation).ToArray();
+        // The prerequisites of an orphan that could not be stopped must keep running.
         var held = NeededBy(Array.FindAll(all, each => each.HasFailedToStop), all);
         return Array.FindAll(all, each => toFence.Contains(each.Node) || !IsBlocked(each));
 

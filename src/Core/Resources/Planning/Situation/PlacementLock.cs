@@ -5,6 +5,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>Restricts a group to one node, or to none, because of a past event.</summary>
+/// <param name="Group">The index of the group.</param>
 /// <param name="Node">
 /// The node that left while it ran the group (<c>shutdown-lock</c>); null if the group was found running twice
 /// (<c>multiple-active: stop_only</c>).
@@ -19,7 +20,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         (properties.ShutdownLock || group.MultipleActive == MultipleActivePolicy.StopOnly)
         && group.CloneOptions is null;
 
-    /// <summary>The lock that the group needs and does not have yet.</summary>
+    /// <summary>Returns the lock that the group needs and does not have yet, or null.</summary>
     internal static PlacementLock? MissingFor(ResourceGroup group, in Situation situation)
     {
         var properties = situation.Configuration.Properties;
@@ -57,9 +58,12 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// Whether the group has to wait until its lock is durable, or known. Otherwise, once the group is stopped, the
     /// next coordinator could not tell what has happened.
     /// </summary>
-    internal static bool Delays(ResourceGroup group, in Situation situation) =>
-        MayConcern(group, situation.Configuration.Properties)
-        && (!situation.KnowsState || MissingFor(group, situation) is not null) && !HoldsUpLeave(group, situation);
+    internal static bool Delays(ResourceGroup group, in Situation situation)
+    {
+        if (!MayConcern(group, situation.Configuration.Properties)) return false;
+        var isLockUnsettled = !situation.KnowsState || MissingFor(group, situation) is not null;
+        return isLockUnsettled && !HoldsUpLeave(group, situation);
+    }
 
     /// <summary>
     /// Whether waiting for a lock would block a leave. No lock can be written while the log has no leader, and a node
@@ -68,7 +72,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     private static bool HoldsUpLeave(ResourceGroup group, in Situation situation) => situation.IsStale
         && !situation.Table.In(group.Members[0].Index, ResourceState.Stopped).Contains(situation.Leaving);
 
-    /// <summary>The locks as they are when the missing ones are written.</summary>
+    /// <summary>Returns the locks that will exist once the missing ones have been written.</summary>
     internal static IReadOnlyList<PlacementLock> Foresee(Situation situation) =>
     [
         .. situation.Configuration.Groups.Select(group => MissingFor(group, situation) ?? situation.LockOn(group))

@@ -13,15 +13,20 @@ public readonly record struct PlannedAction(int Resource, NodeId Node, AgentActi
 /// <summary>The progress of an action that was sent, as reported by its node.</summary>
 public enum Progress
 {
+    /// <summary>The action was sent, and the node has not answered yet.</summary>
     Ordered,
+
+    /// <summary>The node has accepted the action.</summary>
     TakenUp,
+
+    /// <summary>The node has refused the action.</summary>
     Refused,
 }
 
 /// <summary>An action that a node was ordered to carry out and has not ended yet.</summary>
 public sealed record PendingAction(long ActionId, NodeId Node, AgentAction Action, Progress Progress)
 {
-    /// <summary>The content of an <see cref="AgentAction.Notify"/>.</summary>
+    /// <summary>For an <see cref="AgentAction.Notify"/>, the notification about the clone's other instances.</summary>
     public PeerNews? News { get; init; }
 
     /// <summary>How often the action was sent, not counting sends that this node's disk has held back.</summary>

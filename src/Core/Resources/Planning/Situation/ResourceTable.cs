@@ -17,8 +17,8 @@ public sealed class ResourceTable
     // The reports by node, and then by resource.
     private readonly ResourceStatus[]?[] _byNode;
 
-    // Indexes of the reports, which Set keeps up to date. Each has one set of nodes per resource, except that _inState
-    // has one per resource and state, and _demanding one per resource and on-fail response.
+    // Lookup tables over the reports, which Set keeps up to date. Each has one set of nodes per resource, except that
+    // _inState has one per resource and state, and _demanding one per resource and on-fail response.
     private readonly NodeSet[] _inState;
     private readonly NodeSet[] _changing;
     private readonly NodeSet[] _banned;
@@ -48,13 +48,16 @@ public sealed class ResourceTable
     /// </summary>
     public NodeSet BannedOn(int resource) => _banned[resource];
 
-    /// <summary>The nodes that report that no node can run the resource.</summary>
+    /// <summary>The nodes that report the resource's configuration as invalid, so that no node can run it.</summary>
     public NodeSet InvalidSays(int resource) => _invalid[resource];
 
     /// <summary>The nodes on which failures of the resource demand the given <c>on-fail</c> response.</summary>
     public NodeSet Demanding(int resource, OnFail demand) => _demanding[resource * Demands + (int)demand];
 
-    /// <summary>The nodes that are to be fenced because of the resource.</summary>
+    /// <summary>
+    /// The nodes that are to be fenced because of the resource: its failure demands fencing, or its stop has failed and
+    /// <c>on-fail</c> is not <c>block</c>.
+    /// </summary>
     public NodeSet BeyondRepair(int resource) =>
         Demanding(resource, OnFail.Fence)
         | (In(resource, ResourceState.StopFailed) - Demanding(resource, OnFail.Block));
@@ -68,9 +71,9 @@ public sealed class ResourceTable
 
     /// <summary>
     /// Marks a copy that may have been fenced from its storage as failed, so that its successor keeps running
-    /// (a-fenced-copy-does-not-stop-its-successor).
+    /// (scenario a-fenced-copy-does-not-stop-its-successor). <paramref name="suspected"/> is
+    /// <see cref="FencedMembers.Suspected"/>.
     /// </summary>
-    /// <param name="suspected">See <see cref="FencedMembers.Suspected"/>.</param>
     internal void FailFencedCopies(int resource, NodeSet suspected)
     {
         var running = RunningOn(resource);
@@ -86,10 +89,10 @@ public sealed class ResourceTable
         foreach (var node in doubted) Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
     }
 
-    /// <summary>The nodes that count failures of the resource.</summary>
+    /// <summary>The nodes on which the resource has a fail count above zero.</summary>
     public NodeSet FailedOn(int resource) => FailedOn(resource, times: 1);
 
-    /// <summary>The nodes that count at least so many failures of the resource.</summary>
+    /// <summary>The nodes on which the resource's fail count is at least <paramref name="times"/>.</summary>
     internal NodeSet FailedOn(int resource, int times)
     {
         var nodes = NodeSet.Empty;
@@ -116,6 +119,7 @@ public sealed class ResourceTable
         Array.Clear(_demanding);
     }
 
+    /// <summary>Stores a node's report about a resource, replacing the previous one.</summary>
     public void Set(NodeId node, int resource, in ResourceStatus status)
     {
         Invariant.That(status.FailCount >= 0);

@@ -31,6 +31,7 @@ internal static class ScopeRules
     public static bool IsLost(ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return false;
+        // While the nodes apply a change of the configuration, an absent node counts unless it is known to be off.
         var gone = situation.IsRegrouping ? situation.KnownOff : situation.KnownOff | situation.Missed;
         var expected = situation.Members | (situation.Configuration.AllNodes - gone);
         return !ZoneQuorum.Of(situation.Configuration).IsQuorate(group.QuorumScope, expected, hasClusterQuorum: true);

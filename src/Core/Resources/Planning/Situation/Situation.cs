@@ -17,10 +17,13 @@ namespace Ocf.Resources;
 /// </remarks>
 public readonly record struct Situation(ClusterConfiguration Configuration, ResourceTable Table)
 {
+    /// <summary>The nodes of the current view.</summary>
     public required NodeSet Members { get; init; }
 
+    /// <summary>Whether this partition has quorum.</summary>
     public required bool Quorate { get; init; }
 
+    /// <summary>Predicts whether a subset of the members would have quorum.</summary>
     internal QuorumForecast Quorum { get; init; }
 
     /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
@@ -34,7 +37,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The detached nodes that are neither back nor off.</summary>
     internal NodeSet Away => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
 
-    /// <summary>Nodes with which some member shared a view, or heard of one that did, since it started.</summary>
+    /// <summary>
+    /// Nodes that have been in a view with some member since that member started, directly or as another node told it.
+    /// </summary>
     public required NodeSet Seen { get; init; }
 
     /// <summary>Nodes that a member saw before it restarted. Each may run resources, or be slow to boot.</summary>
@@ -59,6 +64,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public required NodeSet Condemned { get; init; }
 
+    /// <summary>Nodes in standby, which may run no resources.</summary>
     public required NodeSet Standby { get; init; }
 
     /// <summary>The nodes of <see cref="Standby"/> that an operator has locked.</summary>
@@ -70,9 +76,10 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Members whose links flap or lose large packets: the last choice among equally good places.</summary>
     public NodeSet Flapping { get; init; }
 
-    /// <summary>Nodes on which everything is left alone.</summary>
+    /// <summary>Nodes in maintenance, on which the cluster neither starts nor stops anything.</summary>
     public required NodeSet Maintenance { get; init; }
 
+    /// <summary>Members that are shutting down.</summary>
     public required NodeSet Leaving { get; init; }
 
     /// <summary>All members were asked to leave, although some may have yet to report it.</summary>
@@ -81,7 +88,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>By group: whether it should run.</summary>
     public required IReadOnlyList<bool> IsWanted { get; init; }
 
-    /// <summary>By group: how many members come before the first disabled one; null for as configured.</summary>
+    /// <summary>
+    /// By group: how many members come before the first disabled one. If null, the configured numbers apply.
+    /// </summary>
     internal IReadOnlyList<int>? EnabledMembers { get; init; }
 
     /// <summary>By group: whether it may be started and stopped.</summary>
@@ -174,6 +183,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     internal int EnabledMembersOf(ResourceGroup group) => EnabledMembers?[group.Index] ?? group.StartedMembers;
 
+    /// <summary>Returns the group's placement lock, or null if it has none.</summary>
     public PlacementLock? LockOn(ResourceGroup group)
     {
         Invariant.That(Locks.Count <= Configuration.Groups.Count);
@@ -183,7 +193,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         return null;
     }
 
-    /// <summary>Where the group runs; of an anonymous clone with roles, where it is promoted.</summary>
+    /// <summary>
+    /// Returns the nodes on which the group runs or, for an anonymous clone with roles, on which it is promoted.
+    /// </summary>
     public NodeSet HomesOf(ResourceGroup group) => group.CloneOptions is { IsPromotable: true }
         ? Table.In(group.Members[0].Index, ResourceState.Promoted)
         : Table.RunningOn(group.Members[0].Index);
@@ -204,8 +216,10 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         return false;
     }
 
-    /// <summary>A ticket that the group needs, and that this cluster does not hold.</summary>
-    /// <param name="forPromotion">Whether to include the tickets that only the promoted role needs.</param>
+    /// <summary>
+    /// Returns a ticket that the group needs and this cluster does not hold, or null. Tickets that only the promoted
+    /// role needs count only if <paramref name="forPromotion"/> is set.
+    /// </summary>
     internal string? MissingTicket(ResourceGroup group, bool forPromotion = false)
     {
         foreach (var each in Configuration.Tickets)
@@ -216,10 +230,14 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         return null;
     }
 
-    /// <summary>The members that run one unique resource of the group, if there are several.</summary>
+    /// <summary>
+    /// Returns the nodes of a resource in the group that runs on more than one node. Empty if there is no such resource,
+    /// and always for a clone.
+    /// </summary>
     public NodeSet RunsTwiceOn(ResourceGroup group)
     {
-        for (var i = 0; i < group.Members.Count && group.CloneOptions is null; i++)
+        if (group.CloneOptions is not null) return NodeSet.Empty;
+        for (var i = 0; i < group.Members.Count; i++)
             if (Table.RunningOn(group.Members[i].Index) is { Count: > 1 } nodes)
                 return nodes;
         return NodeSet.Empty;
@@ -252,6 +270,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         return nodes;
     }
 
+    /// <summary>Whether an action for the resource has been sent to the node and has not ended yet.</summary>
     public bool IsPending(int resource, NodeId node)
     {
         Invariant.That(Pending.Count == Configuration.Resources.Count * Configuration.Nodes.Count);
@@ -262,6 +281,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 /// <summary>How far a plan may rely on this node's copy of the replicated state.</summary>
 internal enum StateCurrency
 {
+    /// <summary>The copy is up to date.</summary>
     Current,
 
     /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
