@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Ocf.Resources;
 
-/// <summary>The options that one record of the model holds. <see cref="ResourceOptions"/> has the tables.</summary>
+/// <summary>
+/// Describes the options that one record type, such as <see cref="Resource"/>, holds: their names, types and accessors.
+/// Code that reads or writes configurations loops over these tables, which <see cref="ResourceOptions"/> declares.
+/// </summary>
 /// <param name="section">The key under which a resource has them in the cluster file; empty for its top level.</param>
 /// <param name="defaults">A record with every option at its default.</param>
 internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
@@ -23,13 +26,15 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
         string description, OptionTraits traits = OptionTraits.None, Func<TOwner, bool>? isListed = null)
         where TValue : notnull
     {
+        isListed ??= owner => traits.HasFlag(OptionTraits.AlwaysListed)
+            || !EqualityComparer<TValue>.Default.Equals(get(owner), get(defaults));
         _options.Add(new ResourceOption<TOwner>(
             name, type, description, traits, owner => get(owner), (owner, value) => with(owner, (TValue)value),
-            isListed ?? (owner => traits.HasFlag(OptionTraits.AlwaysListed)
-                || !EqualityComparer<TValue>.Default.Equals(get(owner), get(defaults)))));
+            isListed));
         return this;
     }
 
+    /// <summary>Returns the options whose values differ between the two records.</summary>
     public IEnumerable<ResourceOption<TOwner>> Differing(TOwner owner, TOwner baseline) =>
         _options.Where(option => !option.Get(owner).Equals(option.Get(baseline)));
 
@@ -42,7 +47,8 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
 
 /// <summary>One row of an <see cref="OptionTable{TOwner}"/>.</summary>
 /// <param name="IsListed">
-/// Whether the option appears in the list of settings. Usually it does if it is not at its default.
+/// Whether the option appears in the list of settings, which nodes hash to compare their configurations. Usually it
+/// does if it is not at its default.
 /// </param>
 internal sealed record ResourceOption<TOwner>(
     string Name,
@@ -56,6 +62,7 @@ internal sealed record ResourceOption<TOwner>(
     public string TextOf(TOwner owner) => Type.Format(Get(owner));
 }
 
+/// <summary>Flags that change how an option is compared, listed, imported or exported.</summary>
 [Flags]
 internal enum OptionTraits
 {
@@ -80,7 +87,7 @@ internal enum OptionTraits
     NotImported = 32,
 }
 
-/// <summary>The values that an option takes.</summary>
+/// <summary>The type of an option: which values it accepts, and how they are written as text.</summary>
 internal abstract record OptionType
 {
     /// <summary>The text of a value in the list of settings and in a CIB. Nodes hash it, so it never changes.</summary>
@@ -94,7 +101,7 @@ internal abstract record OptionType
     };
 }
 
-/// <summary>Lets the compiler check that a row fits its property.</summary>
+/// <summary>An option type with a C# type, so that the compiler checks that a table row fits its property.</summary>
 internal abstract record OptionType<TValue> : OptionType;
 
 internal sealed record FlagType : OptionType<bool>;
@@ -108,11 +115,13 @@ internal sealed record NumberType(int Least, int Most) : OptionType<int>;
 /// <summary>A count for which zero and <c>INFINITY</c> both mean no limit. The model stores that as zero.</summary>
 internal sealed record LimitType : OptionType<int>;
 
+/// <summary>A time span.</summary>
 /// <param name="TimeoutOf">
 /// The agent actions for which this option is the timeout. A timeout cannot be zero; other durations can.
 /// </param>
 internal sealed record DurationType(params string[] TimeoutOf) : OptionType<TimeSpan>;
 
+/// <summary>Gives access to a <see cref="ChoiceType{TValue}"/> without knowing its value type.</summary>
 internal interface IChoiceType
 {
     IEnumerable<(string Word, object Value, string Meaning)> Choices { get; }
@@ -121,6 +130,7 @@ internal interface IChoiceType
     string[] Unsupported { get; }
 }
 
+/// <summary>An option with a fixed set of keywords, each with its value and a description for users.</summary>
 internal sealed record ChoiceType<TValue>(params (string Word, TValue Value, string Meaning)[] Rows)
     : OptionType<TValue>, IChoiceType
     where TValue : notnull

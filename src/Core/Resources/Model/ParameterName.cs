@@ -2,7 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What the name of an agent's parameter says about its value.</summary>
+/// <summary>
+/// Classifies the parameters of an agent by their names: whether the value comes from a file, and whether it is secret.
+/// </summary>
 public static class ParameterName
 {
     /// <summary>With <c>password@file: PATH</c> the agent gets the content of that file as <c>password</c>.</summary>
@@ -13,7 +15,7 @@ public static class ParameterName
 
     public static bool IsFromFile(string name) => name.EndsWith(FileSuffix, StringComparison.Ordinal);
 
-    /// <summary>The name that the agent knows.</summary>
+    /// <summary>Returns the name as the agent receives it, without <see cref="FileSuffix"/>.</summary>
     public static string ForAgent(string name) => IsFromFile(name) ? name[..^FileSuffix.Length] : name;
 
     /// <summary>Whether a POSIX shell accepts the name for a variable.</summary>

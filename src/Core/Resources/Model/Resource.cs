@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// <c>CloneOptions</c> can run on several nodes. <c>FailurePolicy</c>, <c>WatchOptions</c> and <c>ProcessOptions</c>
 /// hold related options, and <c>ResourceOptions</c> declares those with a single value.
 /// </remarks>
-/// <param name="Index">Its position in <c>ClusterConfiguration.Resources</c>.</param>
+/// <param name="Index">The resource's position in <c>ClusterConfiguration.Resources</c>.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 /// <param name="FailureTimeout">How long a failure counts; zero for ever.</param>
 public sealed record Resource(
@@ -43,8 +43,8 @@ public sealed record Resource(
     public TimeSpan MigrateTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
     /// <summary>
-    /// False keeps this member of a group stopped, and those behind it (<c>target-role</c>). The role of a primitive
-    /// that stands alone is <see cref="ResourceGroup.Started"/>.
+    /// False keeps this member of a group stopped, and all later members too (<c>target-role</c>). For a primitive
+    /// outside a group, see <see cref="ResourceGroup.Started"/>.
     /// </summary>
     public bool Started { get; init; } = true;
 
@@ -56,6 +56,7 @@ public sealed record Resource(
     /// </summary>
     internal bool IsCritical { get; init; } = true;
 
+    /// <summary>The kind of fencing that a lost node needs before the resource is recovered from it.</summary>
     public Requirement Requires { get; init; }
 
     /// <summary>Whether the resource must not run on a node that is fenced from its storage or network.</summary>
@@ -90,7 +91,7 @@ public sealed record Resource(
     /// <summary>Whether the resource puts an IP address on an interface of its node.</summary>
     internal bool IsAddress => IsAddressType(AgentType);
 
-    /// <summary>Each instance has its own copy of the data, which is not on the shared storage.</summary>
+    /// <summary>Whether each instance has its own copy of the data, rather than one on shared storage.</summary>
     internal bool HasLocalData =>
         IsDatabase || (IsPromotable && AgentType is "pgsql" or "pgsqlms" or "mysql" or "mariadb" or "redis" or "drbd");
 
@@ -112,7 +113,7 @@ public sealed record Resource(
 
     internal static bool IsAddressType(string type) => type is "IPaddr" or "IPaddr2" or "IPv6addr";
 
-    /// <summary>Records that the configuration names a <c>migration-threshold</c> for it.</summary>
+    /// <summary>Returns a copy that records that the configuration sets <c>migration-threshold</c>.</summary>
     internal Resource WithExplicitThreshold() =>
         this with { RestartsWithoutLimit = IsSystemService && MigrationThreshold == 0 };
 }

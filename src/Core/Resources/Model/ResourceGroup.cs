@@ -5,8 +5,8 @@ namespace Ocf.Resources;
 /// primitive that stands alone is a group of one.
 /// </summary>
 /// <param name="Scores">The location score by node index; <see cref="Score.MinusInfinity"/> forbids the node.</param>
-/// <param name="Stickiness">Score of staying where it runs.</param>
-/// <param name="Started">False keeps it stopped (<c>target-role</c>).</param>
+/// <param name="Stickiness">The score that the group adds to the node on which it already runs.</param>
+/// <param name="Started">False keeps the group stopped (<c>target-role</c>).</param>
 public sealed record ResourceGroup(
     int Index,
     string Id,
@@ -78,7 +78,7 @@ public sealed record ResourceGroup(
         }
     }
 
-    /// <summary>The score of staying where all its started members run.</summary>
+    /// <summary>The sum of the stickiness of all members that are configured to run.</summary>
     internal int TotalStickiness => Enumerable.Range(0, StartedMembers).Select(StickinessOf).Aggregate(0, Score.Add);
 
     /// <summary>
@@ -89,10 +89,13 @@ public sealed record ResourceGroup(
         ? Math.Max(1, Score.Add(Stickiness, Members[0].Stickiness))
         : Math.Max(0, Members[place].Stickiness);
 
-    /// <summary>Whether that is the id of the group or of a member.</summary>
+    /// <summary>Whether <paramref name="id"/> names this group or one of its members.</summary>
     public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
 
-    /// <summary>The instances of the same clone, this one included; none if the group is no instance.</summary>
+    /// <summary>
+    /// Returns all instances of the same globally unique clone, this one included; none if the group is not such an
+    /// instance. The instances are consecutive in <paramref name="groups"/>.
+    /// </summary>
     public IEnumerable<ResourceGroup> SiblingsIn(IReadOnlyList<ResourceGroup> groups) =>
         Instance is { } own ? groups.Skip(Index - own.Number).Take(own.Owner.Max) : [];
 

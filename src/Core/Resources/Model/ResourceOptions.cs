@@ -22,6 +22,7 @@ internal static class ResourceOptions
         Unsupported = ["Promoted", "Unpromoted"],
     };
 
+    // The target-role of a group maps to two properties, Started and StaysUnpromoted.
     private static readonly ChoiceType<(bool Runs, bool IsUnpromoted)> GroupRoles = new(
     [
         .. Roles.Rows.Select(row => (row.Word, (row.Value, false), row.Meaning)),
@@ -58,6 +59,7 @@ internal static class ResourceOptions
             MigrationThreshold: 0,
             FailureTimeout: TimeSpan.Zero);
 
+    /// <summary>The monitor interval and the timeouts of the agent's actions.</summary>
     public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>(section: "", Defaults)
         .Add(
             "monitor", Duration, it => it.Monitor, (it, value) => it with { Monitor = value },

@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ServiceWeight
 {
+    // Each weight is 4096 times the previous one, so that it outweighs any realistic sum of the lesser kind.
     private const long Instance = 1;
     private const long Service = 1 << 12;
     private const long Priority = 1 << 24;

@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 /// configuration has each instance as a group of its own, such as <c>ip-0</c>, so whatever keeps a resource from
 /// running twice holds for an instance too.
 /// </summary>
-/// <param name="Pattern">The resource or group as the file has it.</param>
+/// <param name="Pattern">The resource or group from the cluster file, of which each instance is a copy.</param>
 /// <param name="Max">The number of instances (<c>clone-max</c>, <c>replicas</c>).</param>
 /// <param name="NodeMax">The most instances on one node (<c>clone-node-max</c>, <c>replicas-per-host</c>).</param>
 public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
@@ -23,7 +23,7 @@ public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
     /// <summary>How many instances are promoted (<c>promoted-max</c>); zero if the clone has no roles.</summary>
     public int PromotedMax { get; init; }
 
-    /// <summary>How many of them one node may have (<c>promoted-node-max</c>).</summary>
+    /// <summary>The maximum number of promoted instances on one node (<c>promoted-node-max</c>).</summary>
     public int PromotedNodeMax { get; init; } = 1;
 
     public bool IsBundle { get; init; }
@@ -33,5 +33,5 @@ public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
 }
 
 /// <summary>Which instance of which clone a resource is part of.</summary>
-/// <param name="Number">From zero.</param>
+/// <param name="Number">The zero-based number of the instance within its clone.</param>
 public sealed record CloneInstance(UniqueClone Owner, int Number);

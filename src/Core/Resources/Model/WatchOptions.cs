@@ -13,7 +13,7 @@ public enum MonitorRole
 }
 
 /// <summary>A recurring health check by the agent of a resource.</summary>
-/// <param name="Depth">How thorough it is (<c>OCF_CHECK_LEVEL</c>): agents know 0, and some 10 and 20.</param>
+/// <param name="Depth">How thorough the check is (<c>OCF_CHECK_LEVEL</c>): 0, or for some agents 10 or 20.</param>
 public readonly record struct RecurringMonitor(
     TimeSpan Interval, TimeSpan Timeout, int Depth = 0, MonitorRole Role = MonitorRole.Started);
 
@@ -25,12 +25,13 @@ public sealed record WatchOptions
 
     public static WatchOptions None { get; } = new();
 
-    /// <summary>Further monitors.</summary>
+    /// <summary>The monitors in addition to the one that <see cref="Resource.Monitor"/> configures.</summary>
     public IReadOnlyList<RecurringMonitor> Monitors { get; init; } = [];
 
     /// <summary>How many of the last <see cref="Window"/> results of a monitor must be bad for a failure.</summary>
     public int Failures { get; init; } = 1;
 
+    /// <summary>The number of recent monitor results among which <see cref="Failures"/> are counted.</summary>
     public int Window { get; init; } = 1;
 
     /// <summary>For this long after a start, failed monitors and missing heartbeats do not count.</summary>
@@ -68,6 +69,7 @@ public sealed record WatchOptions
 
     internal bool Has(MonitorRole role) => Monitors.Any(each => each.Role == role);
 
+    /// <summary>Compares by value. Record equality alone would compare <see cref="Monitors"/> by reference.</summary>
     internal bool IsSameAs(WatchOptions other) =>
         Monitors.SequenceEqual(other.Monitors) && this == other with { Monitors = Monitors };
 }

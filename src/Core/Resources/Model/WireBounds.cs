@@ -1,6 +1,6 @@
 namespace Ocf.Resources;
 
-/// <summary>Bounds that messages of resource management share.</summary>
+/// <summary>The length limits of strings in the network messages of resource management.</summary>
 internal static class WireBounds
 {
     /// <summary>The maximum length in bytes of the id of a resource, group or device.</summary>

@@ -23,7 +23,10 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
 
     private Configuration.ClusterConfiguration Cluster => schedule.Input.Model.Cluster;
 
-    /// <summary>Makes a schedule only to explain it, also where a coordinator would wait.</summary>
+    /// <summary>
+    /// Computes a schedule only in order to explain it. It assumes quorum and complete reports, so it also works in a
+    /// situation in which the coordinator would wait.
+    /// </summary>
     public static Explanations Of(Situation situation)
     {
         var input = Planner.InputOf(situation with { Quorate = true, Reported = situation.Members });
@@ -36,10 +39,11 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
     public string? BanOn(ResourceGroup group, NodeId node) =>
         schedule.BanOn(group, node) is { Exists: true } ban ? OfBan(ban, node) : null;
 
-    /// <summary>A clause for each of these nodes that is ruled out.</summary>
+    /// <summary>Returns a clause, with the node's name, for each of the nodes that is banned for the group.</summary>
     public IEnumerable<string> BansOn(ResourceGroup group, NodeSet nodes) =>
         nodes.Select(node => BanOn(group, node) is { } ban ? $"{Cluster.NameOf(node)} {ban}" : null).OfType<string>();
 
+    /// <summary>Explains why no node may run the group: the bans, and any promotion score that matters.</summary>
     public string WhyNowhere(ResourceGroup group)
     {
         var otherwiseFree = Cluster.AllNodes.Where(node => schedule.BanOn(group, node).Kind == ReasonKind.Colocation);
@@ -48,10 +52,11 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
     }
 
-    /// <summary>Why a group runs in one place although an operator moved it to another.</summary>
+    /// <summary>Explains why a group runs on one node although an operator moved it to another.</summary>
     public string WhyNotMoved(ResourceGroup group, NodeId place, NodeId wanted) =>
         string.Join(": ", BansOn(group, NodeSet.Of(wanted)).Prepend($"it runs on {Cluster.NameOf(place)}"));
 
+    /// <summary>Returns a verdict for each node: whether it runs the group, could run it, or why it may not.</summary>
     public PlaceVerdict[] Places(ResourceGroup group) => Cluster.AllNodes.Select(node =>
         table[node, group.Members[^1].Index].State switch
         {
@@ -63,7 +68,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
                 : new PlaceVerdict(node, "could run it", Score: null),
         });
 
-    /// <summary>Why the step is planned, as a clause.</summary>
+    /// <summary>Returns a clause that says why the step is planned.</summary>
     public string Of(in PlannedAction step)
     {
         var group = schedule.Input.Model.GroupOf(step.Resource);
@@ -128,6 +133,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         int? ScoreOn(NodeId node) => schedule.Input[primary.Resource, node].PromotionScore;
     }
 
+    /// <summary>Returns the text of a ban, as a clause that follows the node's name.</summary>
     private string OfBan(Reason ban, NodeId node) => ban.Kind switch
     {
         ReasonKind.Absent => "is offline",

@@ -32,6 +32,7 @@ public static class FencingNeed
         Invariant.That(situation.Members.IsEmpty || !plan.Fence.Contains(situation.Members));
     }
 
+    /// <summary>Returns the node sets that <see cref="Find"/> computes, for callers that have no plan.</summary>
     internal static Losses In(in Situation situation)
     {
         var plan = new Plan(0);
@@ -40,14 +41,15 @@ public static class FencingNeed
     }
 
     /// <summary>
-    /// The <c>priority-fencing-delay</c> if the lost nodes may fence back and run the more important resources. A group
+    /// Returns how long to wait before fencing the nodes. That is the <c>priority-fencing-delay</c> if they may fence
+    /// this partition in turn and run the more important resources, so that they win the race; otherwise zero. A group
     /// that should run, and does so on no member, counts for the lost nodes.
     /// </summary>
     public static TimeSpan DelayOf(in Situation situation, NodeSet nodes)
     {
         var configuration = situation.Configuration;
         Invariant.That(configuration.AllNodes.Contains(nodes));
-        // A half that has lost a tie fences no node.
+        // Ignore tie-breaking by a witness, because a half that has lost a tie fences no node.
         var withoutTies = situation.Quorum with { Claimants = NodeSet.Empty };
         var mayFenceBack = Authority.WouldManage(nodes, withoutTies, configuration);
         if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
@@ -89,7 +91,7 @@ public static class FencingNeed
     private static NodeSet Unstoppable(in Situation situation)
     {
         Invariant.That(situation.Members.Contains(situation.Condemned));
-        // A member that an earlier plan wanted fenced stays so until it has reported again.
+        // A member that an earlier plan wanted fenced remains on the list until it has reported again.
         var nodes = situation.Condemned - situation.Reported;
         for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {
@@ -105,8 +107,9 @@ public static class FencingNeed
         nodes = (nodes | ticketless) & situation.Members;
         var rest = situation.Members - nodes;
 
-        // A member that has yet to report may share the fault (a-hung-file-server-causes-no-fence-loop). After the loss
-        // of a ticket, do not wait for that report, because the other site does not.
+        // Do not count a member that has yet to report among the survivors, because it may share the fault (scenario
+        // a-hung-file-server-causes-no-fence-loop). After the loss of a ticket, do not wait for that report, because
+        // the other site does not.
         if (ticketless.IsEmpty && !situation.Condemned.Contains(nodes)) rest &= situation.Reported;
         if (nodes.IsEmpty) return nodes;
         return Authority.WouldManage(rest, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
@@ -130,6 +133,7 @@ public static class FencingNeed
         return nodes - situation.Maintenance;
     }
 
+    /// <summary>Returns why a member is fenced, as a clause that follows its name.</summary>
     private static string StopFailure(in Situation situation, NodeId node)
     {
         foreach (var resource in situation.Configuration.Resources)

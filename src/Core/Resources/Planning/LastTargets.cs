@@ -3,11 +3,12 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Where each group was last placed, so that a restart stays in place (paper 4.4.5).</summary>
+/// <summary>Remembers the node on which each group was last placed, so that it restarts there (paper 4.4.5).</summary>
 internal sealed class LastTargets(int groups)
 {
     private NodeId?[] _all = new NodeId?[groups];
 
+    /// <summary>By group index: the last node; null if the group has not been placed.</summary>
     public IReadOnlyList<NodeId?> All => _all;
 
     /// <summary>
@@ -18,6 +19,7 @@ internal sealed class LastTargets(int groups)
         && (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)
             || !(situation.Members | situation.KnownOff).Contains(situation.Configuration.AllNodes));
 
+    /// <summary>Carries the nodes over to the new group indexes, and forgets nodes that were removed.</summary>
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
         Invariant.That(_all.Length == previous.Groups.Count);
@@ -28,14 +30,17 @@ internal sealed class LastTargets(int groups)
                 _all[i] = null;
     }
 
+    /// <summary>Remembers the plan's targets, except a provisional first target of a group that is inactive.</summary>
     public void Record(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _all.Length);
         var isProvisional = AreProvisional(situation)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _all.Length; i++)
-            if (!isProvisional || _all[i] is not null
-                || situation.IsActive(situation.Configuration.Groups[i]))
-                _all[i] = plan.Targets[i] ?? _all[i];
+        {
+            var isFinal = !isProvisional || _all[i] is not null
+                || situation.IsActive(situation.Configuration.Groups[i]);
+            if (isFinal) _all[i] = plan.Targets[i] ?? _all[i];
+        }
     }
 }

@@ -29,6 +29,7 @@ internal static class LiveMigration
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
         }
 
+        // Probe each node that expects a resource for which no migration is planned any more.
         if (!situation.Table.HasAny(ResourceState.Expected)) return;
         for (int resource = 0, count = situation.Configuration.Resources.Count; resource < count; resource++)
             foreach (var node in situation.Table.In(resource, ResourceState.Expected) & situation.Members)

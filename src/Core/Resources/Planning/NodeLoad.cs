@@ -14,13 +14,15 @@ internal sealed class NodeLoad
 
     public void Clear() => _free.Clear();
 
+    /// <summary>Whether the step's node has enough free capacity for the resource now.</summary>
     public bool Fits(in PlannedAction step, in Situation situation)
     {
         var cluster = situation.Configuration;
         var node = step.Node;
         var needs = cluster.Resources[step.Resource].Utilization;
-        if (needs.Count == 0 || cluster.Properties.PlacementStrategy == PlacementStrategy.Default
-            || situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;
+        if (needs.Count == 0 || cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return true;
+        // A resource that is not stopped already occupies its capacity.
+        if (situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;
         if (!_free.TryGetValue(node.Index, out var free))
         {
             free = new(StringComparer.Ordinal);

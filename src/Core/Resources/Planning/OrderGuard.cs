@@ -11,13 +11,13 @@ internal readonly record struct OrderWait(ResourceRole Other, NodeSet Nodes);
 
 /// <summary>
 /// The final safety check of the mandatory orders (paper 4.4.5). It reads only the nodes' reports, so a mistake of the
-/// scheduler results in a wait rather than a violation. A start or promotion is allowed only if its providers are
-/// certainly active, and a stop or demotion only if its users are certainly gone. <see cref="StepRules"/> keeps the
-/// order of starts and stops within a group.
+/// scheduler results in a wait rather than a violation. In an order, the user is the resource that depends on another
+/// one, its provider. A start or promotion is allowed only if its providers are certainly active, and a stop or
+/// demotion only if its users are certainly gone. <see cref="StepRules"/> keeps the order within a group.
 /// </summary>
 internal sealed class OrderGuard(SchedulerModel model)
 {
-    /// <summary>The stops and demotions that are ordered together, which no report shows yet.</summary>
+    /// <summary>The stops and demotions of clones admitted in the current batch, which no report shows yet.</summary>
     private readonly List<PlannedAction> _batch = [];
 
     public void BeginBatch() => _batch.Clear();
@@ -29,7 +29,7 @@ internal sealed class OrderGuard(SchedulerModel model)
         if (isEnd && model.GroupOf(step.Resource).CloneOptions is not null) _batch.Add(step);
     }
 
-    /// <returns>Null if no order forbids the step.</returns>
+    /// <summary>Returns what the step must wait for; null if no order forbids it.</summary>
     public OrderWait? FindWait(in PlannedAction step, in Situation situation)
     {
         if (model.Orders.All is []) return null;
@@ -46,6 +46,7 @@ internal sealed class OrderGuard(SchedulerModel model)
             ?? (state == ResourceState.Failed ? FindUser(role with { IsPromoted = true }, step.Node, situation) : null);
     }
 
+    /// <summary>Returns the nodes on which the role is reported active, and is not being stopped or demoted.</summary>
     private static NodeSet CertainlyPresent(ResourceRole role, in Situation situation)
     {
         var table = situation.Table;
@@ -106,14 +107,18 @@ internal sealed class OrderGuard(SchedulerModel model)
         return null;
     }
 
-    /// <summary>The nodes on which the user must be gone before that instance of the provider ends.</summary>
+    /// <summary>Returns the nodes on which the user must be gone before that instance of the provider ends.</summary>
     private NodeSet NodesServed(OrderNeed need, ResourceRole provider, NodeId node, in Situation situation)
     {
         if (need.IsLocal) return NodeSet.Of(node);
         // No user has to end if another instance of a provider remains.
         foreach (var other in need.Providers)
-            if (!(Remaining(other, situation) - (other == provider ? NodeSet.Of(node) : NodeSet.Empty)).IsEmpty)
-                return NodeSet.Empty;
+        {
+            var remaining = Remaining(other, situation);
+            if (other == provider) remaining -= NodeSet.Of(node);
+            if (!remaining.IsEmpty) return NodeSet.Empty;
+        }
+
         var isDisabled = need.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
         if (need.HasSoleProvider || need.RestartsWithAnyInstance || isDisabled) return situation.Members;
 
@@ -122,6 +127,7 @@ internal sealed class OrderGuard(SchedulerModel model)
         return situation.Members - situation.Table.RunningOn(need.User.Resource);
     }
 
+    /// <summary>Returns the nodes on which the role is still active after the steps of the current batch.</summary>
     private NodeSet Remaining(ResourceRole role, in Situation situation)
     {
         var nodes = CertainlyPresent(role, situation);

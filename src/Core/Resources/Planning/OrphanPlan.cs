@@ -19,12 +19,16 @@ internal sealed class OrphanPlan
     // The orphans that the cluster is going to stop.
     private readonly Orphan[] _ending;
 
-    // Ids: what the orphans depend on, the orphans with a promoted instance, and those that may be migrating.
+    // The ids of the resources that the orphans depend on.
     private readonly SortedSet<string> _needed;
+
+    // The ids of the orphans that have a promoted instance.
     private readonly SortedSet<string> _promoted;
+
+    // The ids of the orphans that may be migrating away from a node.
     private readonly SortedSet<string> _departing;
 
-    // Whether HoldSteps has removed a stop or demotion from the plan.
+    // Whether a stop or demotion was removed from the plan because it waits for an orphan.
     private bool _holdsStop;
 
     public OrphanPlan(Situation situation, Plan plan)
@@ -43,6 +47,7 @@ internal sealed class OrphanPlan
             OrphanRules.Names(all.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
     }
 
+    /// <summary>Whether no orphan is left for the cluster to stop.</summary>
     public bool IsSettled => _ending.Length == 0;
 
     /// <summary>Returns the orphans whose stop has failed and whose node must therefore be fenced.</summary>
@@ -105,13 +110,14 @@ internal sealed class OrphanPlan
         var ready = _ending.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && IsItsTurn(each)).ToList();
         var due = ready.FindAll(
             each => !_needed.Contains(each.Id) && !OrphanRules.DependentsOf(each, _situation).Any(MayStop));
-        // Orphans of different revisions can each be ordered before the other.
+        // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
         var limits = _situation.Configuration.Properties;
         var busy = Array.FindAll(_ending, each => each.IsBusy);
-        return due.GroupBy(each => each.Node)
-            .SelectMany(here => here.Take(limits.NodeActionLimit - busy.Count(each => each.Node == here.Key)))
-            .Take(limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count);
+        var withinNodeLimits = due.GroupBy(each => each.Node)
+            .SelectMany(here => here.Take(limits.NodeActionLimit - busy.Count(each => each.Node == here.Key)));
+        var batchRoom = limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count;
+        return withinNodeLimits.Take(batchRoom);
     }
 
     /// <summary>
@@ -140,6 +146,10 @@ internal sealed class OrphanPlan
         }
     }
 
+    /// <summary>
+    /// Whether a dependent of an orphan is still active somewhere and has no lasting obstacle, so that the orphan must
+    /// wait for it to stop.
+    /// </summary>
     private bool MayStop(int resource)
     {
         var table = _situation.Table;
@@ -153,9 +163,17 @@ internal sealed class OrphanPlan
     }
 
     /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>
-    private bool IsIdle() => _plan.Actions.Count == 0 && (_plan.Fence | _plan.NotKnownOff).IsEmpty
-        && !_ending.Any(each => each.IsBusy) && _situation.Pending.All(each => each is null)
-        && _situation.Configuration.Groups.All(group => group.Members.All(each =>
-            (_situation.Table.ChangingOn(each.Index) | _situation.Table.In(each.Index, ResourceState.Unknown)
-                | _situation.Reloading(group, each.Index)).IsEmpty));
+    private bool IsIdle() => _plan.Actions.Count == 0
+        && (_plan.Fence | _plan.NotKnownOff).IsEmpty
+        && !_ending.Any(each => each.IsBusy)
+        && _situation.Pending.All(each => each is null)
+        && _situation.Configuration.Groups.All(group => group.Members.All(each => IsAtRest(group, each.Index)));
+
+    /// <summary>Whether the resource's state is known on all nodes, and it is not changing or reloading.</summary>
+    private bool IsAtRest(ResourceGroup group, int resource)
+    {
+        var table = _situation.Table;
+        var changingOrUnknown = table.ChangingOn(resource) | table.In(resource, ResourceState.Unknown);
+        return (changingOrUnknown | _situation.Reloading(group, resource)).IsEmpty;
+    }
 }

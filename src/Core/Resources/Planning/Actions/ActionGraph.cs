@@ -15,7 +15,10 @@ internal sealed class ActionGraph(int capacity)
 
     public List<ClusterAction> Actions { get; } = new(capacity);
 
-    /// <summary>Adds a step. With a minimum number of possible predecessors, it is a pseudo-action.</summary>
+    /// <summary>
+    /// Adds a step. If <paramref name="least"/> is positive, the step is a pseudo-action that is possible only while at
+    /// least that many of its predecessors are.
+    /// </summary>
     public ClusterAction Add(
         string task,
         Instance? instance,
@@ -46,9 +49,9 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>
-    /// Propagates only impossibility. This must run first, because a requirement is never withdrawn: a start that
-    /// proves impossible later would already have restarted its followers, and would do so in each plan
-    /// (an-instance-that-cannot-start-restarts-nothing).
+    /// Propagates only impossibility. This must run before <see cref="Settle"/>, because a requirement is never
+    /// withdrawn: a start that proves impossible later would already have restarted its followers, and would do so in
+    /// each plan (scenario an-instance-that-cannot-start-restarts-nothing).
     /// </summary>
     public void RuleOut()
     {
@@ -80,6 +83,7 @@ internal sealed class ActionGraph(int capacity)
             foreach (var (first, link) in action.Before) Spread(first, action, link);
         }
 
+        // Every impossible step that has a fallback must now require it.
         Invariant.That(Actions.TrueForAll(action => action is not { IsPossible: false, Undo.IsRequired: false }));
     }
 
@@ -122,6 +126,7 @@ internal sealed class ActionGraph(int capacity)
         if (possible < action.LeastBefore) Forbid(action, "too few instances", missing);
     }
 
+    /// <summary>Marks a step as required, unless it is fixed. An earlier reason is kept.</summary>
     public void Require(ClusterAction action, string reason, Instance? cause = null)
     {
         if (action.IsRequired || action.IsFixed) return;
@@ -134,6 +139,7 @@ internal sealed class ActionGraph(int capacity)
         _changed.Enqueue(action);
     }
 
+    /// <summary>Marks a step as impossible, and records why.</summary>
     public void Forbid(ClusterAction action, string reason, Instance? cause = null)
     {
         if (!action.IsPossible) return;

@@ -3,10 +3,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>The dependency between two linked actions, beyond their order in time.</summary>
+/// <summary>
+/// The dependency between two linked actions, beyond their order in time. "First" is the earlier action, and "then" is
+/// the later one.
+/// </summary>
 [Flags]
 internal enum Link
 {
+    /// <summary>If both happen, the first runs before the second. Neither depends on the other.</summary>
     Order = 0,
 
     /// <summary>If the first happens, the second must happen too.</summary>
@@ -18,7 +22,10 @@ internal enum Link
     /// <summary>If the first is impossible, so is the second.</summary>
     NeedsFirst = 4,
 
-    /// <summary>If the first is impossible, the second is not executed, but its earlier effect may remain.</summary>
+    /// <summary>
+    /// If the first is impossible, the second becomes impossible only if it is required. So a resource cannot be
+    /// started, but one that already runs may keep running.
+    /// </summary>
     NeedsFirstToAct = 8,
 }
 
@@ -36,6 +43,7 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     /// <summary>The step's position in the execution order; -1 if the plan does not contain it.</summary>
     public int Place { get; set; } = -1;
 
+    /// <summary>The name of the step, such as <c>start</c>, <c>monitor</c> or <c>reboot</c>.</summary>
     public string Task { get; } = task;
 
     /// <summary>The agent action. Null for a pseudo-action, and for the steps that only a CIB has.</summary>

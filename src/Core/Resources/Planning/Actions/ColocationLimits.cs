@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Forbids the starts and promotions that would break a mandatory colocation. A dependent resource cannot start if the
-/// resource that it must run with cannot start, or on a node that the colocation rules out.
+/// Forbids the starts and promotions that would break a mandatory colocation. A colocation places a dependent resource
+/// relative to a primary. The dependent cannot start if its primary cannot, or on a node that the colocation rules out.
 /// </summary>
 internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, StepTable table)
 {
@@ -18,7 +18,10 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         while (LimitDependents()) graph.RuleOut();
     }
 
-    /// <returns>True if one more step has become impossible.</returns>
+    /// <summary>
+    /// Forbids the steps of all dependents whose primary cannot start or be promoted. Returns true if a step was newly
+    /// forbidden.
+    /// </summary>
     public bool LimitDependents() => state.Primitives.Count(Limit) > 0;
 
     /// <summary>
@@ -32,9 +35,10 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         foreach (var child in resource.Children) isNew |= ForbidUnmet(child);
         foreach (var colocation in resource.Primaries)
         {
-            // Members of one group, and a guest with its container, are ordered too.
-            if (Math.Abs(colocation.Score) < Score.Infinity || colocation.DependentRole == Role.Promoted
-                || colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
+            var isMandatory = Math.Abs(colocation.Score) >= Score.Infinity;
+            if (!isMandatory || colocation.DependentRole == Role.Promoted) continue;
+            // Members of one group, and a guest with its container, are already held back by their orders.
+            if (colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
             var hosts = _colocations.HostsFor(colocation).ToList();
             foreach (var each in resource.Primitives)
             {
@@ -81,12 +85,18 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         Invariant.That(!starts || !promotes);
         var isNew = false;
         foreach (var colocation in ColocationsWith(primary))
-            if (colocation.Score >= Score.Infinity && !(colocation.PrimaryRole == Role.Promoted ? promotes : starts))
-                foreach (var dependent in colocation.Dependent.Primitives)
-                    // Another instance of a clone may start on a node with the same attribute.
-                    if (dependent.Target == node
-                        || (primary.EnclosingClone is null && IsBeside(dependent, node, colocation)))
-                        isNew |= Forbid(table.Of(dependent), colocation);
+        {
+            var canPrimaryReachRole = colocation.PrimaryRole == Role.Promoted ? promotes : starts;
+            if (colocation.Score < Score.Infinity || canPrimaryReachRole) continue;
+            foreach (var dependent in colocation.Dependent.Primitives)
+            {
+                // For a clone only the same node counts: another instance may start on a node with the same attribute.
+                var isAffected = dependent.Target == node
+                    || (primary.EnclosingClone is null && IsBeside(dependent, node, colocation));
+                if (isAffected) isNew |= Forbid(table.Of(dependent), colocation);
+            }
+        }
+
         return isNew;
     }
 
@@ -103,6 +113,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
             : all;
     }
 
+    /// <summary>Forbids the dependent's start or promotion. Returns true if the step was possible until now.</summary>
     private bool Forbid(ResourceSteps steps, Colocation colocation)
     {
         Invariant.That(Math.Abs(colocation.Score) >= Score.Infinity);

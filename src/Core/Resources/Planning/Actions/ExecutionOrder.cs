@@ -14,6 +14,7 @@ internal static class ExecutionOrder
         var count = graph.Actions.Count(IsInPlan);
         if (count == 0) return [];
         var isIn = new bool[graph.Actions.Count];
+        // By step: how many of its predecessors are not in the order yet.
         var waits = new int[graph.Actions.Count];
         var ordered = new ClusterAction[count];
         var done = 0;
@@ -32,12 +33,14 @@ internal static class ExecutionOrder
             while (passed.TryDequeue(out var next, out _)) Append(next, action.Index);
         }
 
+        // A step that still has a predecessor left is in a cycle, or behind one.
         foreach (var action in graph.Actions)
             if (isIn[action.Index] && waits[action.Index] > 0)
                 graph.Forbid(action, "it would have to wait for itself");
         Array.Resize(ref ordered, done);
         return ordered;
 
+        // Appends a step and releases its successors. The scan will reach those with a higher index by itself.
         void Append(ClusterAction next, int place)
         {
             Invariant.That(isIn[next.Index]);

@@ -10,6 +10,8 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class FencingSteps
 {
     private readonly ClusterState _state;
+
+    // By node index: the node's fencing step; null if it has none.
     private readonly ClusterAction?[] _fences;
 
     public FencingSteps(ClusterState state, ActionGraph graph)
@@ -23,6 +25,7 @@ internal sealed class FencingSteps
             if (state.Has(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(
                 state.Options.FencingAction, instance: null, node, isRequired: true, node.FenceReason ?? "unclean");
+            // A guest needs no fence device, because it ends with its container.
             fence.IsPseudo = node.Kind == NodeKind.Guest;
             if (!state.CanFence(node)) graph.Forbid(fence, "no quorum");
             _fences[node.Index] = fence;
@@ -47,7 +50,8 @@ internal sealed class FencingSteps
     {
         Invariant.That(start.Instance == instance);
         if (!instance.NeedsFencing) return;
-        // Without quorum no node is fenced. A frozen partition may still move what it runs, because no other has it.
+        // Without quorum no node is fenced. With no-quorum-policy freeze, a partition may still move a resource that it
+        // runs, because no other partition has that resource.
         if (!_state.HasQuorum && instance.RunningOn is [{ IsOnline: true, IsUnclean: false }]) return;
         foreach (var fence in _fences)
             if (fence is not null)

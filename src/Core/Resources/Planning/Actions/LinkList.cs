@@ -1,7 +1,8 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// The links of one step, in one direction. Most steps have one link or none, and there may be hundreds of thousands.
+/// The predecessors or successors of one <see cref="ClusterAction"/>. This struct replaces a list to save allocations:
+/// most steps have one link or none, and a plan may have hundreds of thousands of steps.
 /// </summary>
 internal struct LinkList
 {

@@ -12,9 +12,11 @@ internal sealed class MigrationSteps(ActionGraph graph)
     // By the index of the instance; null if nothing migrates.
     private SortedDictionary<int, Move>? _moves;
 
+    /// <summary>Whether the instance is allowed and healthy enough to migrate from its node to its target.</summary>
     public static bool IsPossible(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
+        // By default, only the connection to a remote node without a container migrates.
         var isAllowed = instance.Settings.AllowsMigration ?? instance is { RemoteNode: not null, Container: null };
         if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred || instance.IsStarting) return false;
         if (instance.Target is not { } target) return false;
@@ -26,6 +28,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     public static bool IsPlanned(ResourceSteps steps) =>
         steps.Start is { IsPlanned: true, IsMigration: true } && !IsAwaited(steps);
 
+    /// <summary>Adds the steps of every planned migration, and orders them after their prerequisites.</summary>
     public void Add(List<ResourceSteps> all)
     {
         foreach (var steps in all)
@@ -70,7 +73,8 @@ internal sealed class MigrationSteps(ActionGraph graph)
         foreach (var stop in steps.Stops)
         {
             if (stop.Node == source) ClusterAction.Connect(arrive, stop, Link.Order);
-            // First stop the leftovers of an earlier migration (a-resource-migrates-back-to-what-it-has-left-behind).
+            // Stop the leftovers of an earlier migration first
+            // (scenario a-resource-migrates-back-to-what-it-has-left-behind).
             else if (stop.Node is { } node && instance.Leftovers.Contains(node))
                 ClusterAction.Connect(stop, first, Link.Order);
             else stop.IsRequired = false;
@@ -95,12 +99,13 @@ internal sealed class MigrationSteps(ActionGraph graph)
                 var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
                 if (other is not null && before.Action != AgentAction.Start) continue;
                 var awaited = other?.Arrival ?? before;
-                // Skip a link that would close a cycle.
 
+                // Skip a link that would close a cycle.
                 if (!move.First.Followers().Contains(awaited.Index))
                     ClusterAction.Connect(awaited, move.First, Link.Order);
             }
     }
 
+    /// <summary>One migration. It begins with <c>migrate_to</c>, or with the arrival if it is half done.</summary>
     private sealed record Move(ResourceSteps Steps, ClusterAction First, ClusterAction Arrival);
 }

@@ -9,13 +9,16 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTable steps)
 {
+    // The link of a mandatory order: the follower restarts with the first resource, and cannot start without it.
     private const Link Mandatory = Link.RequiresThen | Link.NeedsFirst;
 
+    // The resources and tasks of the constraints applied so far, to skip duplicates.
     private SortedSet<string>? _known;
 
     /// <summary>The constraints as pairs of resources, with the inverse of each symmetrical one.</summary>
     public List<(Instance First, string FirstTask, Instance Then, string ThenTask)> Applied { get; } = [];
 
+    /// <summary>Adds the links that groups, remote nodes and order constraints demand.</summary>
     public void Read()
     {
         Invariant.That(steps.All.Count == state.Primitives.Length);
@@ -65,28 +68,32 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         if (node.IsUnclean && connection.Container is { } container)
             Pair(container, "stop", instance, "start", Link.NeedsFirstToAct);
         if (node.IsUnclean) return;
-        if (connection.Container is null
-            && (!node.IsOnline || Array.TrueForAll(connection.RunningOn, host => host.IsUnclean)))
+        var isConnectionLost = connection.Container is null
+            && (!node.IsOnline || Array.TrueForAll(connection.RunningOn, host => host.IsUnclean));
+        if (isConnectionLost)
             foreach (var connect in StepsOf(connection).Of("start"))
                 ClusterAction.Connect(connect, stop, Link.NeedsFirstToAct);
         else
             foreach (var disconnect in StepsOf(connection).Stops) ClusterAction.Connect(stop, disconnect, Link.Order);
     }
 
+    /// <summary>Orders a group's members: they start and are promoted in order, and end in reverse order.</summary>
     private void ReadGroups(Instance instance)
     {
         foreach (var child in instance.Children) ReadGroups(child);
         if (instance.Kind != ResourceKind.Group || instance.Settings.IsOrdered == false) return;
         for (var index = 1; index < instance.Children.Length; index++)
         {
+            var previous = instance.Children[index - 1];
+            var member = instance.Children[index];
             // A bundle's container keeps running while its address is recovered.
-            Pair(instance.Children[index - 1], "start", instance.Children[index], "start",
-                instance.Definition.IsImplied && instance.Children[index].IsContainer ? Link.NeedsFirst : Mandatory);
-            Pair(instance.Children[index - 1], "promote", instance.Children[index], "promote", Mandatory);
-            Pair(instance.Children[index], "stop", instance.Children[index - 1], "stop", Link.NeedsFirst);
+            var startLink = instance.Definition.IsImplied && member.IsContainer ? Link.NeedsFirst : Mandatory;
+            Pair(previous, "start", member, "start", startLink);
+            Pair(previous, "promote", member, "promote", Mandatory);
+            Pair(member, "stop", previous, "stop", Link.NeedsFirst);
             // A "stay" is a stop that cannot happen (see ResourceSteps.Stays).
-            Pair(instance.Children[index], "stay", instance.Children[index - 1], "stop", Link.NeedsFirst);
-            Pair(instance.Children[index], "demote", instance.Children[index - 1], "demote", Link.NeedsFirst);
+            Pair(member, "stay", previous, "stop", Link.NeedsFirst);
+            Pair(member, "demote", previous, "demote", Link.NeedsFirst);
         }
     }
 
@@ -128,6 +135,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         _ => Link.Order,
     };
 
+    /// <summary>Links two resources in one direction, by the rule that fits their kinds and tasks.</summary>
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
         // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle
@@ -166,8 +174,17 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             return;
         }
 
-        // One running instance is enough for what follows, or as many as clone-min demands. The gate is a pseudo-action
-        // that is possible only if that many are.
+        LinkThroughGate(first, firstTask, then, thenTask, link, requiresAll);
+    }
+
+    /// <summary>
+    /// Orders a resource after the start or promotion of a clone. One running instance is enough, or as many as
+    /// <c>clone-min</c> demands. The gate between them is a pseudo-action that is possible only if that many are.
+    /// </summary>
+    private void LinkThroughGate(
+        Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
+    {
+        Invariant.That(first.Clone is not null);
         var least = state.Has(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
         var gate = graph.Add("running", first, node: null, isRequired: false, least: Math.Max(1, least));
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
@@ -201,7 +218,10 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                     ClusterAction.Connect(action, then, link);
     }
 
-    /// <summary>Orders each instance after the instance of the other clone on the same node.</summary>
+    /// <summary>
+    /// Orders each instance after the instance of the other clone on the same node. If there is none, a link that is
+    /// more than a plain order forbids the instance's step.
+    /// </summary>
     private void Interleave(Instance first, string firstTask, Instance then, string thenTask, Link link)
     {
         Invariant.That(first.Clone is not null && then.Clone is not null);
@@ -211,8 +231,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             var leader = Array.Find(
                 first.Children,
                 each => node is not null && StepsOf(each.Primitives[0]).Node == node);
+            var needsLeader = state.Has(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order;
             if (leader is not null) Pair(leader, firstTask, follower, thenTask, link);
-            else if (state.Has(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order)
+            else if (needsLeader)
                 foreach (var each in follower.Primitives)
                     foreach (var action in StepsOf(each).Of(thenTask))
                         graph.Forbid(action, $"no instance of {first.Id} on its node", first);
@@ -220,9 +241,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     }
 
     /// <summary>
-    /// Orders the stop or demotion of a user before that of its provider. A user that cannot stop blocks the provider's
-    /// instance on its own node. It blocks the instances on other nodes only if none would remain
-    /// (a-frozen-dependent-does-not-keep-another-node-from-leaving).
+    /// Orders the stop or demotion of a user (a dependent resource) before that of its provider. A user that cannot
+    /// stop blocks the provider's instance on its own node. It blocks the instances on other nodes only if none would
+    /// remain (scenario a-frozen-dependent-does-not-keep-another-node-from-leaving).
     /// </summary>
     private void PairEnds(Instance user, string userTask, Instance provider, string providerTask, Link link)
     {
@@ -264,7 +285,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             var isOver = first.Kind != ResourceKind.Group || one == first.Primitives[^1];
             var each = isOver || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
             if (firstTask == "start" && one is { IsStarting: true, EnclosingClone: not null })
-                each &= ~Link.RequiresThen; // To repeat a start is no restart.
+                each &= ~Link.RequiresThen; // Repeating an unconfirmed start is not a restart.
             foreach (var other in Followers(then))
             foreach (var before in earlier)
             foreach (var after in StepsOf(other).Of(thenTask))

@@ -29,6 +29,7 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
     private bool HasNoStep(Instance resource, string task) =>
         Array.TrueForAll(resource.Primitives, each => orders.StepsOf(each).Of(task).Length == 0);
 
+    /// <summary>Orders the members of a set after those of the set before it.</summary>
     private void Connect(OrderConstraint constraint, ResourceSet earlier, ResourceSet later)
     {
         Invariant.That(earlier != later);
@@ -47,6 +48,7 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
             foreach (var other in then.SelectMany(each => each.Primitives))
                 foreach (var action in orders.StepsOf(other).Of(TaskOf(later)))
                     ClusterAction.Connect(gate, action, Link.NeedsFirst);
+            // The inverse order of the stops is only recorded. No link is added for it.
             if (constraint.Symmetrical && (TaskOf(earlier), TaskOf(later)) is ("start", "start"))
                 orders.Applied.AddRange(from one in first from other in then select (other, "stop", one, "stop"));
             return;

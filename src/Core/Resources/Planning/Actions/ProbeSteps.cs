@@ -14,6 +14,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (!state.Options.StartupProbes) return;
         foreach (var node in state.Nodes)
         {
+            // A remote node or guest that is offline can be probed if the plan opens its connection.
             var isReached = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
                 || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
             if (!isReached || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
@@ -32,6 +33,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (node.Connection is not { Container: { RunningOn: [var host, ..] } container } connection) return false;
         return container.Target != host || container.MustRestart || connection.Target is null;
     }
+
     private void Add(Instance resource, Node node)
     {
         if (resource.Clone is { IsUnique: false })
@@ -66,6 +68,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         }
     }
 
+    /// <summary>Adds one probe, and orders it relative to the resource's start and the node's connection.</summary>
     private void Probe(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
@@ -83,14 +86,20 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
             foreach (var disconnect in table.Of(ending).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
         else if (node.Connection is { } way && table.Of(way).Start is { } connect)
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
-        if (!node.IsPending) return;
+        if (node.IsPending) ForbidOnJoiningNode(probe, instance);
+    }
+
+    /// <summary>Forbids a probe on a node that is still joining, and holds back the clone's other instances.</summary>
+    private void ForbidOnJoiningNode(ClusterAction probe, Instance instance)
+    {
         graph.Forbid(probe, "the node is still joining");
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
         // Any instance may be active on the joining node, so the others wait for the probe. That even stops running
         // unique instances and, in Pacemaker, cloned groups.
-        var isSpared = settings.IsUnique ? instance.IsActive
-            : !(state.Has(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone)
-                && Array.Exists(clone.Primitives, peer => peer.IsActive);
+        var stopsClonedGroup = state.Has(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
+        var isSpared = settings.IsUnique
+            ? instance.IsActive
+            : !stopsClonedGroup && Array.Exists(clone.Primitives, peer => peer.IsActive);
         if (isSpared) return;
         foreach (var peer in clone.Primitives)
             if (peer != instance && table.Of(peer).Start is { } other)

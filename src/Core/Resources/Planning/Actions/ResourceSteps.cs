@@ -33,6 +33,7 @@ internal sealed class ResourceSteps(Instance instance)
     /// </summary>
     public Node? Node => Instance.Target ?? Instance.RunningOn.FirstOrDefault();
 
+    /// <summary>Returns the steps for a task name, as order constraints use it; none for an unknown name.</summary>
     public ClusterAction[] Of(string task) => task switch
     {
         "start" when Start is { } start => [start],

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Creates the steps of each primitive, by its present and its wanted role and node. Steps of a resource that stays as
-/// it is are created too: another resource may require its restart.
+/// Creates the steps of each primitive by comparing its current role and node with those that placement has chosen. A
+/// resource that stays as it is gets steps too, not yet required, because another resource may require its restart.
 /// </summary>
 internal sealed class StepPlanner(ClusterState state, ActionGraph graph, FencingSteps fencing)
 {
@@ -52,6 +52,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         }
     }
 
+    /// <summary>Creates the stops, the start and the role changes of a managed resource, and links them.</summary>
     private void PlanManaged(Instance instance, ResourceSteps steps)
     {
         var target = instance.Target;
@@ -112,11 +113,12 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         if (!stays) return Link.NeedsFirst;
         if (stop.Node != instance.Target) return Link.NeedsFirstToAct;
-        // A start that was begun but not confirmed is begun again; that is no restart.
+        // Repeating a start that was begun but not confirmed is not a restart, so it requires no stop.
         if (instance.IsStarting) return Link.NeedsFirst | Link.RequiresThen;
         return Link.NeedsFirstToAct | Link.RequiresFirst | Link.RequiresThen;
     }
 
+    /// <summary>Adds the stop on one node, preceded by a demotion if the resource is promoted there.</summary>
     private void AddStop(Instance instance, Node node, bool isRequired, string reason, ResourceSteps steps)
     {
         var stop = graph.Add(AgentAction.Stop, instance, node, isRequired, reason);
@@ -169,12 +171,14 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         return state.Options.QuorumPolicy != QuorumPolicy.Ignore;
     }
 
+    /// <summary>Adds the promotion of an instance of a promotable clone, and requires any needed demotion.</summary>
     private void AddPromotion(Instance instance, bool leaves, bool stays, ResourceSteps steps)
     {
         if (instance.EnclosingClone is not { Clone.IsPromotable: true }) return;
         var isWanted = instance.NextRole == Role.Promoted;
         var isThere = stays && instance.Role == Role.Promoted;
-        var promote = graph.Add(AgentAction.Promote, instance, instance.Target, isWanted && (leaves || !isThere));
+        var isRequired = isWanted && (leaves || !isThere);
+        var promote = graph.Add(AgentAction.Promote, instance, instance.Target, isRequired);
         steps.Promote = promote;
         var mayKeepRole = isThere || (state.Has(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!isWanted) graph.Forbid(promote, "not to be promoted");

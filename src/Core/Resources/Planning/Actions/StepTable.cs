@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>The steps of every primitive.</summary>
+/// <summary>Holds the <see cref="ResourceSteps"/> of every primitive of a plan, and finds them by instance.</summary>
 internal sealed class StepTable(int instances)
 {
     private readonly ResourceSteps?[] _byInstance = new ResourceSteps?[instances];

@@ -34,13 +34,13 @@ internal sealed class Transition
 
     public OrderReader Orders => field ??= new OrderReader(_state, Graph, Steps);
 
-    /// <summary>Links the steps of different resources, and finds out which the plan contains.</summary>
+    /// <summary>Links the steps of different resources, and determines which steps the plan contains.</summary>
     /// <param name="restarts">Null for a CIB, which is planned by Pacemaker's rules.</param>
     public void Settle(UserRestarts? restarts = null)
     {
         Orders.Read();
         Graph.RuleOut();
-        // Count, unlike Any, calls ForbidSuccessors for every resource, which is needed for its effects.
+        // Count, unlike Any, calls the method for every resource, which is needed for its effects.
         if (!_state.Has(Quirk.ChangesInPhases))
         {
             var limitedClones = _state.Resources.Count(ForbidSuccessors);
@@ -56,13 +56,17 @@ internal sealed class Transition
 
     /// <summary>
     /// Forbids further promotions while primaries that cannot be demoted fill <c>promoted-max</c>. Otherwise the
-    /// cluster would wait for such a promotion for ever (no-promotion-is-awaited-while-the-primary-cannot-be-demoted).
+    /// cluster would wait for such a promotion for ever
+    /// (scenario no-promotion-is-awaited-while-the-primary-cannot-be-demoted).
     /// </summary>
     private bool ForbidSuccessors(Instance resource)
     {
         if (resource.Clone is not { IsPromotable: true } clone) return false;
-        var stuck = resource.Children.Select(each => Steps.Of(each.Primitives[0]))
-            .SelectMany(each => each.Demotes.Where(demote => !demote.IsPossible).Take(1)).ToList();
+        // One impossible demotion for each instance that has any.
+        var stuck = resource.Children
+            .Select(each => Steps.Of(each.Primitives[0]))
+            .SelectMany(each => each.Demotes.Where(demote => !demote.IsPossible).Take(1))
+            .ToList();
         if (stuck.Count == 0 || stuck.Count < clone.PromotedMax) return false;
         foreach (var each in resource.Primitives)
             if (each.Role != Role.Promoted && Steps.Of(each).Promote is { } promote)
@@ -77,7 +81,7 @@ internal sealed class Transition
         var nodes = Array.FindAll(
             instance.RunningOn, node => !Fencing.WillFence(node) && steps.StopOn(node) is not { IsPlanned: true });
         if (steps.Start is not { IsPlanned: true, Node: { } entered }) return nodes;
-        // What is started runs nowhere else: the invariant on which all data depends.
+        // A resource that is started must run nowhere else, or two copies could corrupt its data.
         Invariant.That(nodes is [] || (nodes is [var only] && only == entered));
         return [entered];
     }

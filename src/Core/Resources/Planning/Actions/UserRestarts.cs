@@ -7,7 +7,7 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class UserRestarts(MandatoryOrders orders, ILookup<int, Instance> instances, Transition transition)
 {
-    /// <returns>True if one more step has become required.</returns>
+    /// <summary>Requires the missing stops and demotions. Returns true if a step has newly become required.</summary>
     public bool Require()
     {
         var isNew = false;
@@ -22,6 +22,7 @@ internal sealed class UserRestarts(MandatoryOrders orders, ILookup<int, Instance
         return isNew;
     }
 
+    /// <summary>Returns the planned steps that end the provider's role. A live migration does not end it.</summary>
     private IEnumerable<ClusterAction> PlannedEnds(Instance provider, ResourceRole role)
     {
         var steps = transition.Steps.Of(provider);

@@ -41,7 +41,7 @@ internal sealed class ClusterState
     /// </summary>
     public List<Instance> Resources { get; }
 
-    /// <summary>Records of nodes about resources that are gone, or have another agent now.</summary>
+    /// <summary>The records that nodes hold of resources that were deleted, or now have another agent.</summary>
     public List<(string Id, Node Node)> Obsolete { get; } = [];
 
     public bool HasQuorum => Input.HasQuorum;
@@ -100,7 +100,10 @@ internal sealed class ClusterState
         foreach (var (name, amount) in capacity) node.Capacity[name] = amount;
     }
 
-    /// <summary>Reported values override configured ones. A rule sees the attributes before its block.</summary>
+    /// <summary>
+    /// Returns the node's built-in, reported and configured attributes. Reported values override configured ones. The
+    /// rule of an attribute block sees only the attributes collected before that block.
+    /// </summary>
     private Values AttributesOf(Node node, IReadOnlyList<AttributeBlock> reported)
     {
         var kind = node.Kind switch
@@ -153,9 +156,12 @@ internal sealed class ClusterState
 
     public Instance? Find(string id) => _instances.Find(id);
 
-    /// <summary>The resources that a constraint means by an id: one, or all those of a tag or template.</summary>
+    /// <summary>Returns the resources that an id in a constraint names: one, or all of a tag or template.</summary>
     public Instance[] Resolve(string id) => Find(id) is { } one ? one.Alone : Tagged(id);
 
-    private Instance[] Tagged(string id) =>
-        [.. (Input.Tags.LastOrDefault(tag => tag.Key == id).Value ?? []).Where(each => each != id).SelectMany(Resolve)];
+    private Instance[] Tagged(string id)
+    {
+        var taggedIds = Input.Tags.LastOrDefault(tag => tag.Key == id).Value ?? [];
+        return [.. taggedIds.Where(each => each != id).SelectMany(Resolve)];
+    }
 }

@@ -26,6 +26,7 @@ internal sealed class Instance(
 
     public bool IsFenceDevice => Definition.Class == "stonith";
 
+    /// <summary>Whether the resource may start only after all unclean nodes have been fenced.</summary>
     public bool NeedsFencing => !IsFenceDevice && Meta["requires"] is not ("nothing" or "quorum");
 
     /// <summary>The index among all instances, in order of creation.</summary>
@@ -71,7 +72,7 @@ internal sealed class Instance(
     /// </summary>
     public bool IsEverywhere { get; set; }
 
-    /// <summary>A failure forbids every action until an administrator has cleaned up.</summary>
+    /// <summary>Whether a failure forbids every action until an administrator has cleaned up.</summary>
     public bool IsBlocked { get; set; }
 
     public bool IsFailed { get; set; }
@@ -79,7 +80,7 @@ internal sealed class Instance(
     /// <summary>Whether something inside has failed, and is recovered by restarting this resource.</summary>
     public bool MustRestart { get; set; }
 
-    /// <summary>The promoted role alone is to be recovered (<c>on-fail=demote</c>).</summary>
+    /// <summary>Whether only the promoted role is to be recovered, by a demotion (<c>on-fail=demote</c>).</summary>
     public bool RecoversByDemotion { get; set; }
 
     public Role Role { get; set; } = Role.Stopped;
@@ -127,7 +128,7 @@ internal sealed class Instance(
 
     public bool IsFailureIgnored { get; set; }
 
-    /// <summary>A start was begun, and nothing is known of its end.</summary>
+    /// <summary>Whether a start was begun, and its result is still unknown.</summary>
     public bool IsStarting { get; set; }
 
     /// <summary>
@@ -169,7 +170,7 @@ internal sealed class Instance(
     /// <summary>The node that lives inside this resource.</summary>
     public Node? Guest { get; set; }
 
-    /// <summary>The only node for this instance: a resource in a bundle lives in its own container.</summary>
+    /// <summary>For a resource in a bundle: the guest node of its container, which is its only possible node.</summary>
     public Node? Home { get; set; }
 
     /// <summary>The node that a connection resource reaches.</summary>
@@ -183,7 +184,7 @@ internal sealed class Instance(
     /// <summary>Whether a promotion has failed, so that the resource is recovered in the unpromoted role.</summary>
     public bool HasFailedToPromote { get; set; }
 
-    /// <summary>Half of a live migration is done: the source and the target.</summary>
+    /// <summary>The source and target of a live migration that has left its source, but has not arrived.</summary>
     public (Node Source, Node Target)? PartialMigration { get; set; }
 
     public bool IsActive => RunningOn.Length > 0;
@@ -200,10 +201,13 @@ internal sealed class Instance(
     /// <summary>All primitives inside, or itself.</summary>
     public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : PrimitivesOf(Children);
 
-    /// <summary>The first primitive; of a replica with an address, the container.</summary>
+    /// <summary>
+    /// The primitive that represents this resource in placement: the first one, except that a bundle's replica (an
+    /// address, a container and a connection) is represented by its container.
+    /// </summary>
     public Instance Lead => Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
 
-    /// <summary>A list of this resource and nothing else.</summary>
+    /// <summary>An array with only this resource. A primitive reuses its cached array.</summary>
     public Instance[] Alone => IsPrimitive ? Primitives : [this];
 
     /// <summary>Flattens resources to their primitives. Returns the same array if it has only primitives.</summary>
@@ -216,7 +220,9 @@ internal sealed class Instance(
     public bool IsProbedOn(Node node)
     {
         if (IsOrphan || Mentions[node.Index] == Mention.Hidden) return false;
-        if (Home is { } home ? home != node : node.IsReserved) return false;
+        var isWrongNode = Home is { } home ? home != node : node.IsReserved;
+        if (isWrongNode) return false;
+        // Of the resources inside a container, only the connection to the guest is probed.
         if (Container is not null && RemoteNode is null) return false;
         if (IsExclusive && Mentions[node.Index] != Mention.Exclusive) return false;
         if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
@@ -244,14 +250,17 @@ internal sealed class Instance(
         if (isFinal || (score < 0 && !wasFinal)) RuleOut(node, reason);
     }
 
-    /// <summary>Records a reason, and changes no score.</summary>
+    /// <summary>Records a reason why the resource avoids the node, without changing its score.</summary>
     public void RuleOut(Node node, Reason reason)
     {
         _bans ??= new Reason[Scores.Length];
         _bans[node.Index] = BanOn(node).Or(reason);
     }
 
-    /// <summary>Records the reason of the scores that have become negative, and drops outweighed ones.</summary>
+    /// <summary>
+    /// Records the reason for each node with a negative score that has no reason yet, and clears the reasons of the
+    /// other nodes.
+    /// </summary>
     public void Blame(Reason reason)
     {
         for (var i = 0; i < Scores.Length; i++)
@@ -272,6 +281,7 @@ internal sealed class Instance(
         if (_bans is not null) _bans[nodeIndex] = default;
     }
 
+    /// <summary>Records that the resource is currently active on the node, in the given role.</summary>
     public void RunOn(Node node, Role role)
     {
         RunningOn = [.. RunningOn, node];
@@ -286,10 +296,14 @@ internal sealed class Instance(
     {
         Invariant.That(children[0].Parent == this);
         Children = Children is [] ? children : [.. Children, .. children];
+        // Invalidate the cached primitives of this resource and its ancestors.
         for (var outer = this; outer is not null; outer = outer.Parent) outer._primitives = null;
     }
 
-    /// <summary>The id as operations of the cluster print it.</summary>
+    /// <summary>
+    /// Returns the id under which this resource's actions are shown. An instance of an anonymous clone uses the id that
+    /// nodes record.
+    /// </summary>
     public string ActionId(Node? node)
     {
         if (EnclosingClone is not { Clone.IsUnique: false } clone || node is null) return Id;
@@ -310,6 +324,7 @@ internal sealed class Instance(
     public override string ToString() => Id;
 }
 
+/// <summary>How far placement has come with an instance: not begun, in progress, or finished.</summary>
 internal enum PlacingPhase : byte
 {
     Open,
@@ -317,7 +332,11 @@ internal enum PlacingPhase : byte
     Placed,
 }
 
-/// <summary>One resource is placed relative to another, by a constraint or because both are in a group.</summary>
+/// <summary>
+/// A resolved colocation: the dependent is placed relative to the primary, by a constraint or because both are in a
+/// group. Nodes with the same value of <paramref name="Attribute"/> count as one place. With
+/// <paramref name="Influences"/>, the dependent's preferences also affect where the primary is placed.
+/// </summary>
 internal sealed record Colocation(
     string Id,
     Instance Dependent,

@@ -12,6 +12,7 @@ internal static class MetaAttributes
     private static readonly string[] PreviousDefaults =
         ["resource-stickiness", "is-managed", "migration-threshold", "failure-timeout"];
 
+    /// <summary>Reads the settings of a resource. The number of nodes is the default of <c>clone-max</c>.</summary>
     /// <param name="meta">The meta attributes, including inherited ones.</param>
     public static ResourceSettings OfResource(Values meta, bool isClone, int nodes) => new()
     {
@@ -78,6 +79,7 @@ internal static class MetaAttributes
         ],
     };
 
+    /// <summary>Parses utilization attributes, whose values are read like scores.</summary>
     public static KeyValuePair<string, int>[] Amounts(Values amounts) =>
         [.. amounts.All.Select(each => KeyValuePair.Create(each.Key, Written.Score(each.Value)))];
 

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>A node as the scheduler sees it now.</summary>
+/// <summary>The state of one node in the scheduler's working model, while it computes one plan.</summary>
 internal sealed class Node(int index, NodeDefinition definition)
 {
     private bool _isFencedUnlessReached;
@@ -32,6 +32,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>Why the node must be fenced; null if it need not.</summary>
     public string? FenceReason { get; private set; }
 
+    /// <summary>Whether the node is still joining the cluster.</summary>
     public bool IsPending { get; set; }
 
     public bool IsShuttingDown { get; set; }
@@ -43,7 +44,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
     public bool IsDegraded { get; set; }
 
-    /// <summary>A node of Ocf that is leaving. It stops even what a lost ticket has frozen.</summary>
+    /// <summary>Whether this Ocf node is leaving. It then stops even resources that a lost ticket has frozen.</summary>
     public bool IsLeaving { get; set; }
 
     public Values Attributes { get; set; }
@@ -59,12 +60,15 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>How many resources this plan has placed here.</summary>
     public int Load { get; private set; }
 
+    /// <summary>The remaining capacity by utilization attribute, after the resources placed here so far.</summary>
     public SortedDictionary<string, int> Capacity =>
         field ??= new SortedDictionary<string, int>(StringComparer.Ordinal);
 
     /// <summary>Whether a resource may be started here.</summary>
-    public bool IsAvailable => !IsStandby && !IsShuttingDown && !IsPending && !IsUnderMaintenance
-        && (IsRemote ? IsReachable && (Kind == NodeKind.Guest || !IsUnclean) : IsOnline && !IsUnclean);
+    public bool IsAvailable => !IsStandby && !IsShuttingDown && !IsPending && !IsUnderMaintenance && WillBeUp;
+
+    // An unclean guest counts as up, because it is recovered by a restart of its container.
+    private bool WillBeUp => IsRemote ? IsReachable && (Kind == NodeKind.Guest || !IsUnclean) : IsOnline && !IsUnclean;
 
     /// <summary>Whether the cluster will have a connection to this remote node.</summary>
     private bool IsReachable => Connection is { Target: not null, Container: null or { Target: not null } };

@@ -2,16 +2,17 @@ using Ocf.Configuration;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>What a node's health attributes (<c>#health-...</c>) do to the score of every resource there.</summary>
+/// <summary>Computes the score that a node's health attributes (<c>#health-...</c>) add to every resource.</summary>
 internal sealed class NodeHealth(ClusterOptions options)
 {
     private HealthScores Scores => options.HealthScores;
 
+    /// <summary>Returns the total score, and a reason that lists the attributes with negative scores.</summary>
     public (int Score, Reason Reason) Judge(Values attributes)
     {
         var all = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
-        var score = all.Select(each => ScoreOf(each.Value))
-            .Aggregate(options.HealthStrategy == NodeHealthStrategy.Progressive ? Scores.Base : 0, Score.Add);
+        var baseScore = options.HealthStrategy == NodeHealthStrategy.Progressive ? Scores.Base : 0;
+        var score = all.Select(each => ScoreOf(each.Value)).Aggregate(baseScore, Score.Add);
         var complaints = from each in all where ScoreOf(each.Value) < 0 select $"{each.Key}={each.Value}";
         return (score, new(ReasonKind.Health, string.Join(" and ", complaints.DefaultIfEmpty("too little health"))));
     }

@@ -32,6 +32,7 @@ internal static class RemoteNodes
             }
         }
 
+        // Each instance of the resource inside a bundle is bound to the guest node of the replica with its number.
         foreach (var bundle in state.Resources)
             if (bundle is { Kind: ResourceKind.Bundle, Children: [_, var inner] })
                 foreach (var instance in inner.Primitives)
@@ -80,7 +81,7 @@ internal static class RemoteNodes
         return node.IsUnclean || node.Kind == NodeKind.Remote;
     }
 
-    /// <summary>A guest is fenced by a restart of its container.</summary>
+    /// <summary>Fences an unclean guest by marking its container for a restart.</summary>
     public static void RecoverGuest(Node node)
     {
         if (node is not { IsUnclean: true, Connection.Container: { IsActive: true } container }) return;
@@ -95,16 +96,18 @@ internal static class RemoteNodes
         if (node.Connection is not { } connection) return;
         node.IsShuttingDown = connection.IsActive
             && (connection.IsOrphan || connection.Settings.TargetRole == Role.Stopped);
+        // Pacemaker sets this attribute to a nonzero value when the node is asked to shut down.
         if (node.Attributes["shutdown"] is not (null or "" or "0"))
         {
             node.IsShuttingDown = true;
             connection.NextRole = Role.Stopped;
         }
 
-        // The node is under maintenance too, because its resources cannot be managed without the connection.
-        if (!connection.IsManaged || Array.Exists(connection.RunningOn, at => at.IsUnderMaintenance)
-            || connection.Container?.Meta.Flag("is-managed", otherwise: true) == false)
-            node.IsUnderMaintenance = true;
+        // Without a managed connection the node's resources cannot be managed, so the node is under maintenance.
+        var isUnmanaged = !connection.IsManaged
+            || Array.Exists(connection.RunningOn, at => at.IsUnderMaintenance)
+            || connection.Container?.Meta.Flag("is-managed", otherwise: true) == false;
+        if (isUnmanaged) node.IsUnderMaintenance = true;
         var host = connection.Container ?? connection;
         node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;
         if (connection.Container is { } container)

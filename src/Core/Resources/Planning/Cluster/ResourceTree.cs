@@ -46,7 +46,8 @@ internal sealed class ResourceTree(ClusterState state)
 
     /// <summary>
     /// Assigns a node's record to an instance of an anonymous clone. The instances are interchangeable, so it picks the
-    /// one of which another part runs on that node, or else the first that runs nowhere.
+    /// one of which another part runs on that node, or else the first that runs nowhere. If no instance is left, an
+    /// active copy gets a new orphan instance, and an inactive one gets null.
     /// </summary>
     public Instance? MatchAnonymous(Instance clone, string plain, Node node, bool isActive)
     {
@@ -72,7 +73,8 @@ internal sealed class ResourceTree(ClusterState state)
         var meta = definition.Settings is null ? MetaOf(definition, parent) : default;
         var settings = definition.Settings?.Within(parent?.Settings)
             ?? MetaAttributes.OfResource(meta, definition.Kind == ResourceKind.Clone, NodeCount);
-        // The replicas of a bundle are named one by one.
+        // An instance gets the suffix ":N", unless it is outside of clones or has its own definition, as the replicas
+        // of a bundle do.
         var isNamed = number < 0 || (parent?.Top.Kind == ResourceKind.Bundle && definition.IsImplied)
             || (parent?.Clone ?? parent?.EnclosingClone?.Clone) is { HasNamedInstances: true };
         var id = isNamed ? definition.Id : definition.Id + ":" + number.ToString(CultureInfo.InvariantCulture);
@@ -97,6 +99,7 @@ internal sealed class ResourceTree(ClusterState state)
             }
 
             instance.Add(instances);
+            // The unnumbered ids of the resources inside the clone are aliases for the clone.
             foreach (var part in Definitions(definition.Children[0])) state.Register(part.Id, instance);
         }
         else if (definition.Children.Count > 0)

@@ -64,6 +64,7 @@ internal sealed class MandatoryOrders
     /// <summary>The symmetrical orders in which that role comes first.</summary>
     public IEnumerable<OrderNeed> UsersOf(ResourceRole provider) => _byProvider[provider.Index];
 
+    /// <summary>Returns the implicit orders of a group: each member is promoted after the previous one.</summary>
     private static IEnumerable<OrderNeed> PromotionsWithin(ResourceGroup group) => group.Members.Skip(1).Select(
         member => new OrderNeed(
             new(member.Index, IsPromoted: true),
@@ -88,6 +89,7 @@ internal sealed class MandatoryOrders
         return [NeedOf(order, user, [RoleOf(order.Then, member: ^1, order.ThenAction)])];
     }
 
+    /// <summary>Creates a requirement. Only one with a single provider gets more than the default options.</summary>
     private OrderNeed NeedOf(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
     {
         var need = new OrderNeed(user, [.. providers.SelectMany(WithSiblings).Distinct()], order.Symmetrical);
@@ -109,6 +111,7 @@ internal sealed class MandatoryOrders
         };
     }
 
+    /// <summary>Returns the role that an action on a resource affects, or on the given member of a group.</summary>
     private ResourceRole RoleOf(string id, Index member, string action)
     {
         var (resource, isPromoted) = StopOrder.StepOf(_cluster, id, member, action);

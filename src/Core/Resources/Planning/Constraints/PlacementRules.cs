@@ -18,10 +18,10 @@ internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Prim
 
     public int MinInstances { get; init; } = 1;
 
-    /// <summary>A one-way order applies only to the start of the dependent.</summary>
+    /// <summary>Whether the rule applies only to the start of the dependent, as that of a one-way order does.</summary>
     public bool IsOnlyForStart { get; init; }
 
-    /// <summary>The dependent restarts if the primary moves.</summary>
+    /// <summary>Whether the rule comes from an order, so that the dependent restarts if the primary moves.</summary>
     public bool IsOrder { get; init; }
 
     /// <summary>The primary may be moved for the sake of the dependent, as by <c>influence</c>.</summary>
@@ -63,6 +63,7 @@ internal sealed class PlacementRules
         {
             var started = new ResourceRole(member.Index);
             var promoted = started with { IsPromoted = true };
+            // A member can be promoted only where it runs.
             if (group.IsPromotable) yield return new PlacementRule(promoted, [started], PlacementRule.SameNode);
             if (place == 0) continue;
             var previous = new ResourceRole(member.Index - 1);
@@ -105,7 +106,8 @@ internal sealed class PlacementRules
         };
         if (!needsReplica) return [rule];
 
-        // A replica is an instance that is not promoted. An attribute may stand for nodes with both roles.
+        // The dependent needs an unpromoted instance: a node where the primary runs, but is not promoted. That cannot
+        // be expressed by attribute, because one value may cover nodes with both roles.
         var promoted = primary with { IsPromoted = true };
         if (IsShared(promoted) || colocation.NodeAttribute is not null) return [];
         return [rule, rule with { Primaries = [promoted], IsApart = true }];
@@ -114,6 +116,7 @@ internal sealed class PlacementRules
     private ResourceRole RoleOf(string id, Index member, Role role) =>
         new(StopOrder.StepOf(_cluster, id, member, "start").Resource, role == Role.Promoted);
 
+    /// <summary>Whether this is the promoted role of a globally unique clone, which any instance may hold.</summary>
     private bool IsShared(ResourceRole role) =>
         role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
 }

@@ -13,11 +13,17 @@ internal enum CopyState : byte
 
     /// <summary>The copy must be stopped, and may then start again.</summary>
     Broken,
+
+    /// <summary>Like <see cref="Broken"/>, but the copy may be promoted, so it is demoted first.</summary>
     BrokenPrimary,
 
     /// <summary>Only the promoted role has failed (<c>on-fail: demote</c>).</summary>
     BrokenRole,
+
+    /// <summary>The copy has failed, and is left alone until an operator cleans up (<c>on-fail: block</c>).</summary>
     Blocked,
+
+    /// <summary>The copy could not be stopped, and its node is not going to be fenced.</summary>
     StopFailed,
 
     /// <summary>The copy only needs a stop, while the resource keeps running on the peer node.</summary>
@@ -28,8 +34,9 @@ internal enum CopyState : byte
 }
 
 /// <summary>
-/// The planner's input about one resource on one node. An action under way counts as not yet done. It is therefore
-/// planned again and its dependents wait, so nothing has to be aborted if the situation changes meanwhile.
+/// The planner's input about one resource on one node, called a copy. An action under way counts as not yet done. It is
+/// therefore planned again and its dependents wait, so nothing has to be aborted if the situation changes meanwhile.
+/// <paramref name="Peer"/> is the other node of a leftover or of a live migration.
 /// </summary>
 internal readonly record struct Copy(CopyState State, NodeId Peer = default)
 {
@@ -55,6 +62,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         _ => this,
     };
 
+    /// <summary>Derives the copy from the status that a member has reported.</summary>
     public static Copy OnMember(in Situation situation, Resource resource, NodeId node, bool isToFence)
     {
         var status = situation.Table[node, resource.Index];
@@ -91,12 +99,13 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         return status.IsOutdated ? ReasonKind.Redefined : ReasonKind.Restart;
     }
 
+    /// <summary>Derives the copy from the last report of a node whose daemon has detached.</summary>
     public static Copy OnDetached(DetachedNodes detached, Resource resource, NodeId node)
     {
         var left = detached.StateOf(node, resource.Id);
-        var state = left == ResourceState.Promoted && resource.IsPromotable ? CopyState.Promoted
-            : detached.IsActiveOn(node, resource.Id) ? CopyState.Started
-            : CopyState.Stopped;
+        var state = CopyState.Stopped;
+        if (left == ResourceState.Promoted && resource.IsPromotable) state = CopyState.Promoted;
+        else if (detached.IsActiveOn(node, resource.Id)) state = CopyState.Started;
         return new(state) { PromotionScore = resource.IsPromotable ? StalePolicy.ScoreOf(left) : null };
     }
 
@@ -108,15 +117,14 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     private static int? ScoreOf(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
-        // A healthy primary yields neither to a replica that has promoted itself, nor to a score that is out of date.
+        // A healthy primary is not displaced by a replica that has promoted itself, nor by a score that is out of date.
         var status = situation.Table[node, resource.Index];
         var isFailing = status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping;
         var isSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
         var isDoubtful = isSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
-        var score = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful
-            ? StalePolicy.ScoreOf(state)
-            : situation.PromotionScoreOf(resource.Index, node);
+        var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful;
+        var score = mustKeepRole ? StalePolicy.ScoreOf(state) : situation.PromotionScoreOf(resource.Index, node);
         var isOver = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
         return !isOver || score == Score.MinusInfinity ? score : null;
     }

@@ -17,10 +17,12 @@ internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int S
 internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation situation, Losses losses, List<Wish> all)
 {
     /// <summary>
-    /// The bonus for steady nodes. It outweighs any usual preference, but not what an operator or a constraint demands.
+    /// The bonus for nodes that are not degraded, out of space or often fenced. It outweighs ordinary preferences, but
+    /// not what an operator or a constraint demands.
     /// </summary>
     private const int SteadyNodeBonus = Score.Infinity / 2;
 
+    /// <summary>Appends all dynamic scores of the group to the list.</summary>
     public void Add(ResourceGroup group)
     {
         AddBans(group);
@@ -36,7 +38,7 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         if (HeldOn(group) is { IsEmpty: false } held) Add(group, held, Score.Infinity, ReasonKind.None, role);
         else if (PlaceWanted(group) is var (place, score, why)) Add(group, NodeSet.Of(place), score, why, role);
 
-        // A group that is placed by attributes stays where it is while they may be outdated.
+        // While the node attributes may be outdated, a group that is placed by them stays where it is.
         if (!situation.IsStale || !model.StaleIn(situation).Confines(group)) return;
         var table = situation.Table;
         var first = group.Members[0].Index;
@@ -75,7 +77,7 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
 
         // Do not ban a blocked resource from its node: it cannot leave, and would only push away the resources that it
         // follows. But one that has not started would be retried there endlessly
-        // (a-blocking-start-that-cannot-run-is-not-repeated).
+        // (scenario a-blocking-start-that-cannot-run-is-not-repeated).
         for (var i = 0; i < group.Members.Count; i++)
             blocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
                 - table.In(group.Members[i].Index, ResourceState.Stopped);
@@ -85,12 +87,15 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         Ban(group, MigrationLimits.ThirdNodes(group, situation) - blocked, ReasonKind.Migration);
         var behind = situation.CatchingUp & stopped;
         if (model.Stale.Confines(group)) Ban(group, behind - blocked, ReasonKind.StaleState);
-        for (int i = 0, critical = group.CriticalMembers; i < situation.EnabledMembersOf(group); i++)
+        var critical = group.CriticalMembers;
+        for (var i = 0; i < situation.EnabledMembersOf(group); i++)
         {
             var index = group.Members[i].Index;
             var id = group.Members[i].Id;
             // A ban of a critical member applies to the whole group (-1), except where the group is blocked.
-            var (member, spared) = i < critical ? (-1, blocked) : (index, NodeSet.Empty);
+            var isCritical = i < critical;
+            var member = isCritical ? -1 : index;
+            var spared = isCritical ? blocked : NodeSet.Empty;
             var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);
             if (group.Members[i].LeavesAfterRepeatedFailures)
@@ -106,8 +111,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     }
 
     /// <summary>
-    /// The remote nodes that will stop their resources when the leaving members are gone
-    /// (the-last-member-moves-no-resource-to-a-remote-node-that-leaves).
+    /// Returns the remote nodes that will stop their resources because all members are leaving; empty if a member stays
+    /// (scenario the-last-member-moves-no-resource-to-a-remote-node-that-leaves).
     /// </summary>
     private NodeSet LeavingWithLastMember()
     {
@@ -120,8 +125,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     }
 
     /// <summary>
-    /// Returns the nodes on which the resource could never start, because a resource that it must avoid stays there
-    /// until an operator acts (a-resource-avoids-the-node-of-a-blocked-rival).
+    /// Returns the nodes on which the resource could never start, because a rival (a resource that it must avoid) stays
+    /// there until an operator acts (scenario a-resource-avoids-the-node-of-a-blocked-rival).
     /// </summary>
     private NodeSet HeldByRivals(int resource)
     {
@@ -149,23 +154,26 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.Without(group.Members));
         if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
-        // (a-stopped-resource-starts-at-its-best-place-during-a-fencing).
+        // (scenario a-stopped-resource-starts-at-its-best-place-during-a-fencing).
         if (group.CloneOptions is null)
             return situation.IsActive(group) && PlaceOf(group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
 
-    /// <summary>Where the group is to go or to stay, whatever its scores say; null if they decide.</summary>
+    /// <summary>
+    /// Returns the node that the group should move to or stay on, with the score to add there. Returns null if the
+    /// ordinary scores decide.
+    /// </summary>
     private (NodeId Node, int Score, ReasonKind Why)? PlaceWanted(ResourceGroup group)
     {
         // The instances of a clone without roles are all alike: there is nothing to move.
         if (group.CloneOptions is { IsPromotable: false }) return null;
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
         // Stickiness counts on neither end of a migration. A tie would then be broken anew, and the migration be given
-        // up for an equal node (a-displaced-resource-arrives-where-its-dry-run-said).
+        // up for an equal node (scenario a-displaced-resource-arrives-where-its-dry-run-said).
         if (ArrivalOf(group) is { } target) return (target, group.TotalStickiness, ReasonKind.None);
         // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
-        // it has just started (a-resource-stays-where-it-has-started-despite-its-lock).
+        // it has just started (scenario a-resource-stays-where-it-has-started-despite-its-lock).
         if (situation.IsActive(group)) return null;
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity, ReasonKind.None);
 
@@ -184,13 +192,13 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         return null;
     }
 
-    /// <summary>Where the first of its members runs, or where it was last placed.</summary>
+    /// <summary>Returns the node on which the group's first member runs, or else where it was last placed.</summary>
     private NodeId? PlaceOf(ResourceGroup group)
     {
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
         if (!running.IsEmpty) return running.Lowest;
         // A follower's scores are added to its primary's, so a hint for its last node must not point away from the
-        // primary (a-stopped-follower-does-not-move-a-primary-that-returns,
+        // primary (scenarios a-stopped-follower-does-not-move-a-primary-that-returns and
         // stopped-followers-do-not-move-their-storage).
         var nodes = NodeSet.Empty;
         foreach (var primary in model.PrimariesOf[group.Index]) nodes |= situation.HomesOf(primary);

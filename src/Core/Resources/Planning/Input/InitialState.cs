@@ -27,13 +27,10 @@ internal sealed class InitialState
         var samples = new Instance[model.Related.Length];
         foreach (var instance in State.Primitives) samples[instance.Definition.Index] ??= instance;
 
-        // Add broken instances of a clone in a second pass, so that they get the last numbers, which are the first to
-        // go (scenario a-failed-probe-does-not-displace-a-healthy-instance).
-        foreach (var isLate in (ReadOnlySpan<bool>)[false, true])
-            foreach (var node in model.Cluster.AllNodes)
-                for (var i = 0; i < samples.Length && input.Nodes[node.Index].IsPresent; i++)
-                    if (isLate == (input[i, node].IsBroken && samples[i].EnclosingClone is not null))
-                        Add(samples[i], NodeOf(node), input[i, node]);
+        // Add broken instances of a clone in a second pass, so that they get the highest numbers, which are the first
+        // to be stopped (scenario a-failed-probe-does-not-displace-a-healthy-instance).
+        AddCopies(samples, isSecondPass: false);
+        AddCopies(samples, isSecondPass: true);
         // Add migration targets last, or they would be mistaken for the node of that instance.
         foreach (var instance in State.Primitives)
             if (instance.PartialMigration is var (_, target))
@@ -43,6 +40,19 @@ internal sealed class InitialState
     public ClusterState State { get; }
 
     public Node NodeOf(NodeId node) => _nodes[node.Index];
+
+    private void AddCopies(Instance[] samples, bool isSecondPass)
+    {
+        foreach (var node in _input.Model.Cluster.AllNodes)
+        {
+            if (!_input.Nodes[node.Index].IsPresent) continue;
+            for (var i = 0; i < samples.Length; i++)
+            {
+                var isBrokenCloneInstance = _input[i, node].IsBroken && samples[i].EnclosingClone is not null;
+                if (isBrokenCloneInstance == isSecondPass) Add(samples[i], NodeOf(node), _input[i, node]);
+            }
+        }
+    }
 
     private void Add(Node node)
     {
@@ -58,6 +68,7 @@ internal sealed class InitialState
         node.IsDegraded = now.IsDegraded;
     }
 
+    /// <summary>Applies a resource's state on one node to the instance that represents it there.</summary>
     private void Add(Instance instance, Node node, Copy copy)
     {
         if (copy.State == CopyState.Unknown) return;

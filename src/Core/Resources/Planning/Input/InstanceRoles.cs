@@ -5,8 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Describes a <see cref="UniqueClone"/> with roles to the scheduler (paper 4.4.5). Its instances compete for the
-/// promoted role, so the scheduler gets them within one clone.
+/// Translates a promotable <see cref="UniqueClone"/> for the scheduler (paper 4.4.5). The configuration has each of its
+/// instances as a separate group, but they compete for the promoted role, so the scheduler gets them within one clone.
 /// </summary>
 internal static class InstanceRoles
 {

@@ -22,7 +22,7 @@ internal static class LossPolicies
         return changed ?? all;
     }
 
-    /// <summary>Whether the scheduler leaves the group as it is for want of a ticket.</summary>
+    /// <summary>Whether the scheduler leaves the group as it is because a ticket is missing.</summary>
     public static bool IsFrozen(ResourceGroup group, in Situation situation)
     {
         foreach (var ticket in situation.Configuration.Tickets)
@@ -44,13 +44,14 @@ internal static class LossPolicies
     /// <summary>
     /// Whether the group is active only through failed probes, which are failures without a fail count. A freeze should
     /// keep only what was seen running; otherwise a failed probe would block its node for other resources until an
-    /// operator acts (a-failed-probe-of-a-frozen-resource-blocks-no-other).
+    /// operator acts (scenario a-failed-probe-of-a-frozen-resource-blocks-no-other).
     /// </summary>
     private static bool HasOnlyFailedProbes(TicketConstraint ticket, in Situation situation)
     {
         var cluster = situation.Configuration;
         var hasFailed = false;
-        if (cluster.FindGroupWith(ticket.Resource) is not (>= 0 and var group) || !situation.Away.IsEmpty) return false;
+        var group = cluster.FindGroupWith(ticket.Resource);
+        if (group < 0 || !situation.Away.IsEmpty) return false;
         foreach (var member in cluster.Groups[group].Members)
         foreach (var node in situation.Members)
         {

@@ -24,9 +24,13 @@ internal static class MigrationLimits
         return true;
     }
 
-    /// <summary>The nodes that a group must not go to while its members are spread over two.</summary>
+    /// <summary>
+    /// Returns the nodes that a group must not move to while a migration has spread its members over two nodes: all
+    /// other members of the view. Empty if the group is not spread.
+    /// </summary>
     public static NodeSet ThirdNodes(ResourceGroup group, in Situation situation)
     {
+        // Only a group of at least two members, whose first one can migrate, can be spread.
         if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;
         Invariant.That(group.CloneOptions is null); // The instances of a clone are legitimately on many nodes.
         var table = situation.Table;

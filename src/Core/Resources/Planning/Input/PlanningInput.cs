@@ -3,7 +3,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>What <see cref="FencingNeed"/> has found; see <see cref="Plan"/>.</summary>
+/// <summary>
+/// The result of <see cref="FencingNeed"/>: the nodes to fence, the nodes outside the view that may still run
+/// resources, and those of the latter that have detached and are left alone.
+/// </summary>
 internal readonly record struct Losses(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
 
 /// <summary>The planner's input about one node.</summary>
@@ -11,7 +14,7 @@ internal readonly record struct Losses(NodeSet Fence, NodeSet NotKnownOff, NodeS
 /// <param name="IsPresent">
 /// Whether it is known what runs there: the node is a member, or has detached and reported its resources.
 /// </param>
-/// <param name="Facts">The attributes that rules read. Each change creates a new list.</param>
+/// <param name="Facts">The node attributes that rules read. Each change creates a new list.</param>
 internal readonly record struct NodeInput(
     ReasonKind Ban, bool IsPresent, bool IsUnderMaintenance, IReadOnlyList<(string Name, string Value)>? Facts,
     bool IsDegraded = false, bool IsLeaving = false)
@@ -32,8 +35,8 @@ internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, 
 /// </summary>
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
-/// configuration alone, and <c>PlanningInput</c> has the rest, with a <c>Copy</c> for a resource on a node.
-/// <c>InitialState</c> builds the working model from both, and <c>DynamicScores</c> adds the dynamic location scores.
+/// configuration alone, and <c>PlanningInput</c> has the rest, with a <see cref="Copy"/> for a resource on a node.
+/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialState</c> builds the working model.
 /// </remarks>
 internal sealed class PlanningInput
 {
@@ -118,8 +121,8 @@ internal sealed class PlanningInput
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
         && DynamicScores.SequenceEqual(other.DynamicScores) && _tickets.SequenceEqual(other._tickets);
 
-    /// <summary>The resources and constraints that are in force, without the state of any node.</summary>
-    /// <param name="grounded">Groups that must not migrate after all.</param>
+    /// <summary>Builds the resources and constraints that are in force, without the state of any node.</summary>
+    /// <param name="grounded">The indexes of groups that must not be live-migrated, even if they could be.</param>
     /// <param name="intents">The dynamic location scores to apply; null for <see cref="DynamicScores"/>.</param>
     public SchedulerInput Configuration(List<int>? grounded = null, IEnumerable<Wish>? intents = null)
     {
@@ -151,12 +154,13 @@ internal sealed class PlanningInput
     {
         var isLeaving = situation.Leaving.Contains(node);
         var isLeftAlone = situation.Maintenance.Contains(node);
-        var ban = (situation.Standby & situation.Locked).Contains(node) ? ReasonKind.Locked
-            : situation.Standby.Contains(node) ? ReasonKind.Standby
-            : isLeaving ? ReasonKind.Leaving
-            : failed.Contains(node) ? ReasonKind.StandbyByFailure
-            : toFence.Contains(node) ? ReasonKind.ToFence
-            : isLeftAlone ? ReasonKind.Maintenance : ReasonKind.None;
+        var ban = ReasonKind.None;
+        if ((situation.Standby & situation.Locked).Contains(node)) ban = ReasonKind.Locked;
+        else if (situation.Standby.Contains(node)) ban = ReasonKind.Standby;
+        else if (isLeaving) ban = ReasonKind.Leaving;
+        else if (failed.Contains(node)) ban = ReasonKind.StandbyByFailure;
+        else if (toFence.Contains(node)) ban = ReasonKind.ToFence;
+        else if (isLeftAlone) ban = ReasonKind.Maintenance;
         var facts = situation.IsStale ? null : situation.Facts?[node.Index];
         return new(ban, IsPresent: true, isLeftAlone, facts, situation.Flapping.Contains(node), isLeaving);
     }
@@ -172,6 +176,7 @@ internal sealed class PlanningInput
         return new(stop, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
     }
 
+    /// <summary>Returns the group's definition, adjusted to what is now enabled, managed and migratable.</summary>
     private ResourceDefinition Define(ResourceGroup group, bool isGrounded)
     {
         var definition = Model.Definitions[group.Index];

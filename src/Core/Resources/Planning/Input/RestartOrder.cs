@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// Delays the start of a lost resource until the resources ordered after it have stopped (paper 4.4.5). The scheduler
 /// normally derives that order from the resource's stop, but there is no stop on a lost node. An earlier start would
 /// also hide from the next plan that the dependents need a restart
-/// (dependents-stop-before-a-lost-resource-starts-again).
+/// (scenario dependents-stop-before-a-lost-resource-starts-again).
 /// </summary>
 /// <remarks>Only stops that are under way or about to be ordered delay a start, so this cannot deadlock.</remarks>
 internal sealed class RestartOrder
@@ -51,12 +51,14 @@ internal sealed class RestartOrder
                 if (delayed.Add(need))
                     open.Enqueue(need.Group);
         var table = situation.Table;
-        // Delay an action only if its role is active nowhere.
 
+        // Delay an action only if its role is active nowhere.
         actions.RemoveAll(each => delayed.Contains((model.GroupOf(each.Resource).Index, each.Action))
-            && (each.Action == AgentAction.Start
-                ? table.RunningOn(each.Resource)
-                : table.In(each.Resource, ResourceState.Promoted)).IsEmpty);
+            && IsRoleInactive(each));
+
+        bool IsRoleInactive(PlannedAction step) => step.Action == AgentAction.Start
+            ? table.RunningOn(step.Resource).IsEmpty
+            : table.In(step.Resource, ResourceState.Promoted).IsEmpty;
     }
 
     private static bool IsStop(AgentAction? action) => action is AgentAction.Stop or AgentAction.Demote;

@@ -17,6 +17,7 @@ internal sealed class SchedulerModel
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
+    // The stricter policy for a disputed state, under which nothing starts.
     private readonly StalePolicy _disputed;
 
     // By the scheduler's node index, which sorts the nodes by name: the node's id.
@@ -53,6 +54,7 @@ internal sealed class SchedulerModel
 
     public SchedulerInput Input { get; }
 
+    /// <summary>Decides what may run while the replicated state may be outdated.</summary>
     public StalePolicy Stale { get; }
 
     public StalePolicy StaleIn(in Situation situation) =>
@@ -85,15 +87,16 @@ internal sealed class SchedulerModel
     /// </summary>
     public bool RulesReadScores { get; }
 
-    /// <summary>The groups that a mandatory colocation leaves no choice of a node.</summary>
+    /// <summary>The indexes of the groups whose node is determined by a mandatory colocation.</summary>
     public IReadOnlyList<int> Followers => field ??=
     [
         .. from each in Cluster.Colocations
            where each is { Score: >= Score.Infinity, NodeAttribute: null }
            let dependent = GroupOf(MembersOf(Cluster, each.Dependent).First())
            let primary = GroupOf(MembersOf(Cluster, each.Primary).First())
-           where dependent.Index != primary.Index && dependent.CloneOptions is null && (primary.CloneOptions is null
-               || (each.PrimaryRole == Role.Promoted && primary.CloneOptions.PromotedMax == 1))
+           let isPrimaryOnOneNode = primary.CloneOptions is null
+               || (each.PrimaryRole == Role.Promoted && primary.CloneOptions.PromotedMax == 1)
+           where dependent.Index != primary.Index && dependent.CloneOptions is null && isPrimaryOnOneNode
            select dependent.Index,
     ];
 
@@ -109,6 +112,7 @@ internal sealed class SchedulerModel
     /// <summary>The scheduler's definition of each group, by group index.</summary>
     public IReadOnlyList<ResourceDefinition> Definitions { get; }
 
+    /// <summary>Returns the model of the configuration, which is cached as long as the configuration lives.</summary>
     public static SchedulerModel Of(ClusterConfiguration configuration) =>
         Made.GetValue(configuration, static each => new SchedulerModel(each));
 
@@ -123,12 +127,17 @@ internal sealed class SchedulerModel
     /// Converts a score on a node into a location constraint. In an opt-in cluster only a configured score, or a
     /// substitute for a rule, admits the resource to the node.
     /// </summary>
-    public LocationConstraint LocationOf(in Wish intent, NodeId node) => new(
-        Id: "", intent.Member < 0 ? _names[intent.Group] : [Cluster.Resources[intent.Member].Id], Cluster.NameOf(node),
-        intent.Score, intent.Role,
-        Cluster.Properties.SymmetricCluster || intent.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState
-            ? LocationConstraint.Always
-            : LocationConstraint.ScoreOnly, Rules: []) { Reason = intent.Reason };
+    public LocationConstraint LocationOf(in Wish intent, NodeId node)
+    {
+        string[] resources = intent.Member < 0 ? _names[intent.Group] : [Cluster.Resources[intent.Member].Id];
+        var admitsResource = Cluster.Properties.SymmetricCluster
+            || intent.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
+        var discovery = admitsResource ? LocationConstraint.Always : LocationConstraint.ScoreOnly;
+        return new(Id: "", resources, Cluster.NameOf(node), intent.Score, intent.Role, discovery, Rules: [])
+        {
+            Reason = intent.Reason,
+        };
+    }
 
     public NodeId IdOf(Node node) => _nodes[node.Index];
 
@@ -175,6 +184,7 @@ internal sealed class SchedulerModel
             Locations = locations,
             TicketConstraints = [.. configuration.Tickets.Select(each => each with
             {
+                // FencingNeed carries out the policy "fence", so the scheduler only has to stop the resource.
                 LossPolicy = each.LossPolicy == TicketConstraint.Fences ? "stop" : each.LossPolicy,
                 Resource = NameOf(configuration, each.Resource),
             })],
@@ -220,6 +230,7 @@ internal sealed class SchedulerModel
         string[] ends = [.. any.Resources.Select(EndOf)];
         return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
 
+        // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
         string EndOf(string id) =>
             !isOfRole && configuration.FindGroup(id) is >= 0 and var group
             && configuration.Groups[group].CloneOptions is null
@@ -294,10 +305,11 @@ internal sealed class SchedulerModel
     private static KeyValuePair<string, int>[] Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
         [.. amounts.Select(each => KeyValuePair.Create(each.Key, Score.Clamp(each.Value)))];
 
-    /// <summary>Computes <c>Related</c> with a union-find in which the lowest resource stands for its set.</summary>
+    /// <summary>Computes <see cref="Related"/> by union-find. The lowest resource stands for its set.</summary>
     private int[] Relate()
     {
         var related = new int[Cluster.Resources.Count];
+        // Begin with one set for each group. The instances of a promotable unique clone share a set.
         foreach (var group in Groups)
             foreach (var member in group.Members)
                 related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
@@ -340,7 +352,7 @@ internal sealed class SchedulerModel
         return pairs.ToLookup(pair => pair.Own.Index, pair => pair.Rival);
     }
 
-    /// <summary>See <see cref="KeptApart"/>.</summary>
+    /// <summary>Computes <see cref="KeptApart"/> from the mandatory anti-colocations that name no role.</summary>
     private static List<int>[] KeepApart(ClusterConfiguration configuration)
     {
         var apart = configuration.Resources.Select(_ => new List<int>()).ToArray();
@@ -359,11 +371,13 @@ internal sealed class SchedulerModel
         return apart;
     }
 
+    /// <summary>Returns the resource indexes that an id names: a group's members, or a single resource.</summary>
     private static IEnumerable<int> MembersOf(ClusterConfiguration configuration, string id) =>
         configuration.FindGroup(id) is >= 0 and var group
             ? configuration.Groups[group].Members.Select(member => member.Index)
             : [configuration.FindResource(id)];
 
+    /// <summary>Computes <see cref="PrimariesOf"/>.</summary>
     private ILookup<int, ResourceGroup> FindPrimaries(ClusterConfiguration cluster)
     {
         var direct = (

@@ -14,16 +14,17 @@ internal sealed class StalePolicy
 {
     private readonly ClusterConfiguration _configuration;
 
-    // By group: the state may forbid it to start.
+    // By group: whether the replicated state could forbid its start, so that it must not start while that is stale.
     private readonly bool[] _isConfined;
 
-    /// <param name="startsNothing">See <see cref="StateCurrency.Disputed"/>.</param>
+    /// <summary>Finds the groups whose start depends on the replicated state.</summary>
+    /// <param name="startsNothing">Forbids every start, as <see cref="StateCurrency.Disputed"/> demands.</param>
     public StalePolicy(ClusterConfiguration configuration, bool startsNothing = false)
     {
         _configuration = configuration;
         _isConfined = new bool[configuration.Groups.Count];
-        Array.Fill(
-            _isConfined, startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
+        var restrictsAll = startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None;
+        Array.Fill(_isConfined, restrictsAll);
         foreach (var location in configuration.Locations.Where(each => Reads(each) && MayForbidStart(each)))
         foreach (var id in location.Resources)
             Confine(id);
@@ -34,7 +35,7 @@ internal sealed class StalePolicy
             || configuration.Groups.Any(group => group.IsPromotable);
     }
 
-    /// <summary>Some resource is placed by attributes, promotion scores or tickets.</summary>
+    /// <summary>Whether any resource is placed by attributes, promotion scores or tickets.</summary>
     public bool ReadsAttributes { get; }
 
     public bool Allows(AgentAction action, ResourceGroup group) => action switch
@@ -46,15 +47,21 @@ internal sealed class StalePolicy
 
     /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
     public bool HoldsBack(ResourceGroup group, in Situation situation) =>
-        (_isConfined[group.Index] && situation.EnabledMembersOf(group) is > 0 and var enabled
-            && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty)
+        IsStartWithheld(group, situation)
         || (group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty);
+
+    private bool IsStartWithheld(ResourceGroup group, in Situation situation)
+    {
+        if (!_isConfined[group.Index]) return false;
+        var enabled = situation.EnabledMembersOf(group);
+        return enabled > 0 && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty;
+    }
 
     /// <summary>The promotion score with which an instance keeps its role.</summary>
     public static int ScoreOf(ResourceState state) =>
         state is ResourceState.Promoted or ResourceState.Promoting ? Score.Infinity : Score.MinusInfinity;
 
-    /// <summary>Whether the state may forbid the group to start.</summary>
+    /// <summary>Whether the replicated state could forbid the group to start.</summary>
     public bool Confines(ResourceGroup group) => _isConfined[group.Index];
 
     /// <summary>
@@ -83,5 +90,6 @@ internal sealed class StalePolicy
     private static bool Reads(ColocationConstraint colocation) =>
         colocation.NodeAttribute is { } attribute && IsReplicated(attribute);
 
+    // These built-in attributes come from the configuration; every other one counts as replicated state.
     private static bool IsReplicated(string attribute) => attribute is not ("#uname" or "#id" or "#kind");
 }

@@ -1,6 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>A preference of resources for nodes: for one named node, or for those that a rule fits.</summary>
+/// <summary>
+/// Gives resources a score on one named node, or on the nodes that its rules match. <paramref name="Discovery"/> is
+/// Pacemaker's <c>resource-discovery</c>: whether those nodes probe the resources.
+/// </summary>
 public sealed record LocationConstraint(
     string Id,
     IReadOnlyList<string> Resources,
@@ -13,12 +16,13 @@ public sealed record LocationConstraint(
     /// <summary>The usual <see cref="Discovery"/>: the node checks whether the resources run there.</summary>
     public const string Always = "always";
 
+    /// <summary>The node does not probe the resources.</summary>
     public const string Never = "never";
 
-    /// <summary>Only the nodes of such constraints look for the resources, and run them.</summary>
+    /// <summary>Only the nodes of such constraints probe the resources, and may run them.</summary>
     public const string Exclusive = "exclusive";
 
-    /// <summary>Ocf's own: the score counts, but admits the resources to no node of an opt-in cluster.</summary>
+    /// <summary>Only in Ocf: the score counts, but admits the resources to no node of an opt-in cluster.</summary>
     public const string ScoreOnly = "score-only";
 
     /// <summary>
@@ -42,18 +46,23 @@ public sealed record LocationConstraint(
 public sealed record ResourceSet(
     IReadOnlyList<string> Resources, bool Sequential, bool RequireAll, string? Action, Role Role, int? Score);
 
+/// <summary>How strictly an <see cref="OrderConstraint"/> applies.</summary>
 public enum OrderKind
 {
+    /// <summary>The second action happens only after the first one has.</summary>
     Mandatory,
 
     /// <summary>The order applies only if both actions happen anyway.</summary>
     Optional,
 
-    /// <summary>Never both at once, in any order.</summary>
+    /// <summary>The two actions never run at the same time, but either may come first.</summary>
     Serialize,
 }
 
-/// <summary>First one resource, then another. A constraint between sets has them in <paramref name="Sets"/>.</summary>
+/// <summary>
+/// Orders an action of one resource before an action of another. If it is <paramref name="Symmetrical"/>, the inverse
+/// actions run in reverse order. A constraint between resource sets has them in <paramref name="Sets"/>.
+/// </summary>
 public sealed record OrderConstraint(
     string Id,
     string First,
@@ -73,16 +82,21 @@ public sealed record OrderConstraint(
     /// a cluster file expresses it.
     /// </summary>
     public static OrderConstraint AfterAny(
-        IReadOnlyList<string> firsts, string firstAction, string then, string thenAction, bool symmetrical) => new(
-        $"{string.Join(" or ", firsts.Select(id => Word(firstAction) + id))} then {Word(thenAction)}{then}",
-        firsts[0], firstAction, then, thenAction, OrderKind.Mandatory, symmetrical, RequireAll: false,
-        firsts.Count == 1
-            ? []
-            :
+        IReadOnlyList<string> firsts, string firstAction, string then, string thenAction, bool symmetrical)
+    {
+        var alternatives = string.Join(" or ", firsts.Select(id => Word(firstAction) + id));
+        var constraintId = $"{alternatives} then {Word(thenAction)}{then}";
+        IReadOnlyList<ResourceSet> sets = [];
+        if (firsts.Count != 1)
+            sets =
             [
                 new(firsts, Sequential: false, RequireAll: false, firstAction, Role.Unknown, Score: null),
                 new([then], Sequential: true, RequireAll: true, thenAction, Role.Unknown, Score: null),
-            ]);
+            ];
+        return new(
+            constraintId, firsts[0], firstAction, then, thenAction, OrderKind.Mandatory, symmetrical, RequireAll: false,
+            sets);
+    }
 
     /// <summary>
     /// Returns the prefix that names the action before a resource in the text of an order. A start has none.
@@ -99,7 +113,12 @@ public sealed record OrderConstraint(
     };
 }
 
-/// <summary>A resource is placed relative to another one (<paramref name="Primary"/>), which is placed first.</summary>
+/// <summary>
+/// Places the dependent with <paramref name="Primary"/>, or away from it if the score is negative. The primary is
+/// placed first. Nodes with the same value of <paramref name="NodeAttribute"/> count as one place.
+/// <paramref name="Influence"/> says whether the dependent's preferences affect the primary; null means the dependent's
+/// <c>critical</c> option.
+/// </summary>
 public sealed record ColocationConstraint(
     string Id,
     string Dependent,
@@ -119,4 +138,5 @@ public sealed record TicketConstraint(
     public const string Fences = "fence";
 }
 
+/// <summary>Whether this site has been granted a ticket, and whether the ticket is in standby.</summary>
 public sealed record TicketState(string Id, bool Granted, bool Standby);

@@ -11,12 +11,16 @@ public enum NodeKind
     Guest,
 }
 
+/// <summary>A node as it is configured, for the scheduler's input.</summary>
 public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
 {
     /// <summary>The score of every resource on this node.</summary>
     public int Score { get; init; }
 
-    /// <summary>A remote node of Ocf. No resource connects it, so only rules tell it from a member.</summary>
+    /// <summary>
+    /// Whether this is a remote node of Ocf. It has no connection resource, so the scheduler treats it as a member, and
+    /// only rules see the difference.
+    /// </summary>
     public bool IsAttached { get; init; }
 
     public IReadOnlyList<AttributeBlock> Attributes { get; init; } = [];
@@ -28,10 +32,10 @@ public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
 }
 
 /// <summary>What the cluster has recorded of a node, with Pacemaker's names.</summary>
-/// <param name="InCluster">Whether the messaging layer counts it as a member; null if it was never seen.</param>
-/// <param name="ProcessOnline">Whether its cluster manager answers.</param>
-/// <param name="Join">How far it has come in joining: down, pending or member.</param>
-/// <param name="Expected">What it should be: member, or down once it was told to leave.</param>
+/// <param name="InCluster">Whether the messaging layer counts the node as a member; null if it was never seen.</param>
+/// <param name="ProcessOnline">Whether the node's cluster manager answers.</param>
+/// <param name="Join">The node's join state: down, pending or member.</param>
+/// <param name="Expected">The expected join state: member, or down once the node was asked to leave.</param>
 public sealed record NodeRecord(
     string Id,
     string Name,
@@ -45,8 +49,8 @@ public sealed record NodeRecord(
     IReadOnlyList<AttributeBlock> Attributes,
     IReadOnlyList<ResourceRecord> Resources);
 
-/// <summary>What a node has done with a resource.</summary>
-/// <param name="Container">The resource in which it ran, for a connection to a guest node.</param>
+/// <summary>The history of one resource on one node: its agent, and the last results of its operations.</summary>
+/// <param name="Container">For the connection to a guest node: the resource in which the guest ran.</param>
 public sealed record ResourceRecord(
     string Id,
     string Class,
@@ -59,7 +63,7 @@ public sealed record ResourceRecord(
     public long ShutdownLock { get; init; }
 }
 
-/// <summary>How an operation ended, by Pacemaker's numbers. Those without a name are further failures.</summary>
+/// <summary>How an operation ended, with Pacemaker's numbers. Numbers without a name here are other failures.</summary>
 public enum OperationStatus
 {
     Pending = -1,
@@ -70,8 +74,11 @@ public enum OperationStatus
 
 /// <summary>The last result of one operation.</summary>
 /// <param name="Expected">The exit code that the cluster expected.</param>
-/// <param name="ChangedAt">Since when the result is the same, in seconds since 1970; zero if not recorded.</param>
-/// <param name="Digest">The checksum of the parameters with which it ran.</param>
+/// <param name="Call">The call id, which orders the operations on a node; negative while one is pending.</param>
+/// <param name="ChangedAt">When the result last changed, in seconds since 1970; zero if not recorded.</param>
+/// <param name="Digest">The checksum of the parameters with which the operation ran.</param>
+/// <param name="RestartDigest">The checksum of only those parameters whose change requires a restart.</param>
+/// <param name="RestartParameters">The names of those parameters, separated by spaces.</param>
 public sealed record OperationRecord(
     string Id,
     string Task,
@@ -90,8 +97,9 @@ public sealed record OperationRecord(
     /// <summary>The <c>on-fail</c> policy at the time of the failure; null to use the one configured now.</summary>
     public string? OnFail { get; init; }
 
-    /// <summary>The checksum without secrets, which are masked where a cluster's state is handed on.</summary>
+    /// <summary>The checksum without the secret parameters, for a CIB in which their values are masked.</summary>
     public string? SecureDigest { get; init; }
 
+    /// <summary>The names of the secret parameters, separated by spaces.</summary>
     public string? SecureParameters { get; init; }
 }

@@ -1,8 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Each way in which Pacemaker 2.1 plans differently from a cluster of Ocf. Most cost a step or a wait. Clusters run
-/// with none. A CIB is planned with all, to show what Pacemaker would do. The manual's list is made from the summaries.
+/// The ways in which Pacemaker 2.1 plans differently from Ocf. Each summary describes Pacemaker's behaviour, which
+/// mostly costs an extra step or a wait. An Ocf cluster plans with no quirk. A CIB is planned with all of them, to show
+/// what Pacemaker would do. The manual's list of differences is generated from the one-line summaries.
 /// </summary>
 internal enum Quirk
 {

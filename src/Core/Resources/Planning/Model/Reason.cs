@@ -2,7 +2,7 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>
 /// Why the planner has ruled a node out, or has planned a step. If there are several bans, the one declared first is
-/// reported.
+/// reported. <see cref="Explanations"/> has the text that operators see for each kind.
 /// </summary>
 internal enum ReasonKind : byte
 {
@@ -73,6 +73,7 @@ internal readonly record struct Reason(ReasonKind Kind, string? Subject = null)
 {
     public bool Exists => Kind != ReasonKind.None;
 
+    /// <summary>Whether the ban comes from the configuration alone, so that it holds in every situation.</summary>
     public bool IsConfigured => Kind is >= ReasonKind.NegativeScore and <= ReasonKind.NotAdmitted;
 
     /// <summary>Returns whichever of the two reasons takes precedence.</summary>

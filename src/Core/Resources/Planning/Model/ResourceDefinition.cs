@@ -36,7 +36,10 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 
     public ContainerDefinition? Container { get; init; }
 
-    /// <summary>Whether the resource is derived from another one, rather than named in the configuration.</summary>
+    /// <summary>
+    /// Whether the resource is generated from another one, such as the containers and addresses of a bundle, rather
+    /// than named in the configuration.
+    /// </summary>
     internal bool IsImplied { get; init; }
 
     /// <summary>The <see cref="Resource.Index"/> of a primitive in an Ocf cluster.</summary>
@@ -52,7 +55,7 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
         this with { Settings = change(Settings ?? ResourceSettings.None) };
 }
 
-/// <summary>How an agent's action is called: a recurring monitor, or what differs from the defaults.</summary>
+/// <summary>An operation of a resource: a recurring monitor, or an action with other than default settings.</summary>
 /// <param name="Role">The role in which a recurring monitor runs; unknown for every active role.</param>
 public sealed record OperationDefinition(
     string Id,
@@ -71,7 +74,7 @@ public sealed record OperationDefinition(
 /// <summary>The containers of a bundle: each replica is one container, its address and its connection.</summary>
 /// <param name="Technology">The agent of the container: docker, podman or rkt.</param>
 /// <param name="FirstAddress">The first of the replicas' addresses; null if they have none.</param>
-/// <param name="HasConnection">Whether a remote executor runs inside.</param>
+/// <param name="HasConnection">Whether a remote executor runs inside, which makes each replica a guest node.</param>
 public sealed record ContainerDefinition(
     string Technology,
     int Replicas,

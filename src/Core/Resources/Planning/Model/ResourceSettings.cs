@@ -12,7 +12,7 @@ internal sealed record ResourceSettings
 {
     public static ResourceSettings None { get; } = new();
 
-    /// <summary>Stopped, unpromoted, or started for any role.</summary>
+    /// <summary>The <c>target-role</c>: stopped, unpromoted, or started, which allows any role.</summary>
     public Role? TargetRole { get; init; }
 
     public bool? IsManaged { get; init; }
@@ -31,10 +31,10 @@ internal sealed record ResourceSettings
 
     public int? Stickiness { get; init; }
 
-    /// <summary>The members of a group, or the instances of a clone, start one after the other.</summary>
+    /// <summary>Whether the members of a group, or the instances of a clone, start one after the other.</summary>
     public bool? IsOrdered { get; init; }
 
-    /// <summary>Set for a clone alone, and not inherited.</summary>
+    /// <summary>The clone settings; null unless the resource is a clone. They are not inherited.</summary>
     public CloneSettings? AsClone { get; init; }
 
     /// <summary>Returns these settings, with unset options inherited from the enclosing resource.</summary>

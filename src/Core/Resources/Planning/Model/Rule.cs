@@ -26,7 +26,10 @@ public sealed record NestedCondition(Rule Rule) : Condition;
 public sealed record AttributeCondition(
     string Attribute, string Operation, string? Value, string Type, string Source) : Condition;
 
-/// <summary>Seconds since 1970 in UTC. A null bound is open.</summary>
+/// <summary>
+/// Compares the current time with a start and an end, or matches it against a <see cref="DateSpecification"/>. Times
+/// are seconds since 1970 in UTC, and a null bound is open.
+/// </summary>
 public sealed record DateCondition(string Operation, long? Start, long? End, DateSpecification? Specification)
     : Condition;
 

@@ -12,18 +12,21 @@ public static class Written
     public static bool IsTrue(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "y" or "1";
 
     /// <summary>Parses a score. A fraction is dropped, and a text that is no number gives zero.</summary>
-    public static int Score(string text) => text switch
+    public static int Score(string text)
     {
-        "INFINITY" or "+INFINITY" => Resources.Score.Infinity,
-        "-INFINITY" => Resources.Score.MinusInfinity,
-        _ => long.TryParse(
-                text.AsSpan(0, text.IndexOf('.') is >= 0 and var dot ? dot : text.Length),
-                NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? (int)Math.Clamp(number, Resources.Score.MinusInfinity, Resources.Score.Infinity)
-            : 0,
-    };
+        if (text is "INFINITY" or "+INFINITY") return Resources.Score.Infinity;
+        if (text == "-INFINITY") return Resources.Score.MinusInfinity;
+        var dot = text.IndexOf('.');
+        var wholePart = text.AsSpan(0, dot >= 0 ? dot : text.Length);
+        if (!long.TryParse(wholePart, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+            return 0;
+        return (int)Math.Clamp(number, Resources.Score.MinusInfinity, Resources.Score.Infinity);
+    }
 
-    /// <summary>Reads <c>30</c>, <c>30s</c>, <c>500ms</c>, <c>5min</c>, <c>1h</c> and <c>PT5M</c>.</summary>
+    /// <summary>
+    /// Parses a duration such as <c>30</c>, <c>30s</c>, <c>500ms</c>, <c>5min</c>, <c>1h</c> or <c>PT5M</c> into
+    /// milliseconds. A number without a known unit means seconds.
+    /// </summary>
     public static long Milliseconds(string text)
     {
         if (text.StartsWith('P')) return IsoDuration(text);
@@ -40,6 +43,7 @@ public static class Written
         };
     }
 
+    /// <summary>Parses an ISO 8601 duration into milliseconds. Years are ignored.</summary>
     private static long IsoDuration(string text)
     {
         Invariant.That(text.StartsWith('P'));
@@ -49,6 +53,7 @@ public static class Written
         {
             if (char.IsAsciiDigit(letter))
             {
+                // The cap prevents an overflow.
                 number = Math.Min(number * 10 + (letter - '0'), 1_000_000_000);
                 continue;
             }

@@ -11,13 +11,14 @@ internal sealed class ClonePlacement(
     ClusterState state, Placement placement, ColocationScores colocations, Instance clone)
 {
     private readonly CloneSettings _settings = clone.Clone ?? throw new ArgumentException("not a clone", nameof(clone));
+
+    // By node: how many instances have been placed there.
     private readonly int[] _onNode = new int[state.Nodes.Count];
 
     /// <summary>
     /// By node: whether the clone as a whole has a negative score. No instance stays there, whatever its own score.
     /// </summary>
     private readonly bool[] _isBanned = Array.ConvertAll(clone.Scores, score => score < 0);
-
 
     // The clone's scores that count for the promoted role; null to use its ordinary scores.
     private int[]? _forPromotion;
@@ -65,6 +66,7 @@ internal sealed class ClonePlacement(
         if (_settings.IsPromotable) Promote();
     }
 
+    /// <summary>Places each unplaced instance that may stay on its current node.</summary>
     private void Keep(List<Instance> instances, int limit)
     {
         foreach (var instance in instances)
@@ -75,7 +77,7 @@ internal sealed class ClonePlacement(
     /// <summary>
     /// Places a spare instance: one without a node to stay on, or else the one with the worst node. If a well-placed
     /// instance moved to a better node instead, each plan during that move could vacate a different node
-    /// (a-clone-moves-one-instance-to-a-better-node).
+    /// (scenario a-clone-moves-one-instance-to-a-better-node).
     /// </summary>
     /// <returns>False if no instance that could stay is left to place.</returns>
     private bool TryPlaceSpare(List<Instance> instances, int limit)
@@ -91,7 +93,8 @@ internal sealed class ClonePlacement(
 
     /// <summary>
     /// Places the next unique instance that cannot stay, in the order of their numbers. Returns false if none is left.
-    /// An order based on what runs would change with each start (two-instances-that-want-one-node-come-to-rest).
+    /// An order based on what runs would change with each start
+    /// (scenario two-instances-that-want-one-node-come-to-rest).
     /// </summary>
     private bool TryPlaceNext(List<Instance> instances)
     {
@@ -151,6 +154,7 @@ internal sealed class ClonePlacement(
             foreach (var extra in here.OrderByDescending(each => RunsOn(each, node)).Skip(limit))
             foreach (var each in extra.Primitives.Where(Placement.IsManaged))
             {
+                // Compensate for the release of capacity by the next line, so that the load stays.
                 each.Target?.Use(each.Needs, sign: 1);
                 each.Place(node: null);
                 each.NextRole = Role.Stopped;
@@ -161,19 +165,23 @@ internal sealed class ClonePlacement(
     private static bool RunsOn(Instance instance, Node node) =>
         Array.Exists(instance.Primitives, each => each.RunningOn.Contains(node));
 
-    /// <summary>See <see cref="KeepLimit"/>.</summary>
+    /// <summary>
+    /// Whether this is an instance of a cloned group, which Pacemaker overlooks if it moves (see
+    /// <see cref="KeepLimit"/>).
+    /// </summary>
     private bool MayBeOverlooked(Instance instance) =>
         state.Has(Quirk.MovingGroupOverlooked) && !instance.IsPrimitive && !_settings.IsUnique;
 
-    /// <summary>The node on which an instance runs well, and may stay.</summary>
+    /// <summary>Returns the node on which the instance runs healthily and may stay; otherwise null.</summary>
     private Node? HomeOf(Instance instance, int limit)
     {
         Invariant.That(limit > 0);
         var first = instance.Primitives[0];
         if (instance.Lead is { Definition.IsImplied: true, IsActive: false }) return null;
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
-        return !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit
-            && instance.Lead.Scores[node.Index] >= 0 ? node : null;
+        var mayStay = !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit
+            && instance.Lead.Scores[node.Index] >= 0;
+        return mayStay ? node : null;
     }
 
     /// <summary>
@@ -184,8 +192,10 @@ internal sealed class ClonePlacement(
         Invariant.That(instance.Phase == PlacingPhase.Open); // Placing overwrites the scores.
         var scores = instance.Primitives[0].Scores;
         if (MayBeOverlooked(instance)) return HomeOf(instance, limit);
-        return HomeOf(instance, limit) is { } node && state.Nodes.TrueForAll(other => !other.IsAvailable
-            || _onNode[other.Index] >= limit || scores[other.Index] <= scores[node.Index]) ? node : null;
+        if (HomeOf(instance, limit) is not { } node) return null;
+        var hasBetterNode = state.Nodes.Exists(
+            other => other.IsAvailable && _onNode[other.Index] < limit && scores[other.Index] > scores[node.Index]);
+        return hasBetterNode ? null : node;
     }
 
     /// <summary>
@@ -215,6 +225,7 @@ internal sealed class ClonePlacement(
         instance.Phase = PlacingPhase.Open;
     }
 
+    /// <summary>Bans the nodes that the instance cannot use, places it, and counts it on its node.</summary>
     private void Place(Instance instance, int limit)
     {
         if (instance.Phase != PlacingPhase.Open) return;
@@ -233,7 +244,8 @@ internal sealed class ClonePlacement(
         if (_placed >= _settings.Max && state.Has(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
                 each.Place(node: null);
-        if ((instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held)) is not { } target) return;
+        var occupiedNode = instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held);
+        if (occupiedNode is not { } target) return;
         _onNode[target.Index]++;
         _placed++;
         Invariant.That(_placed <= clone.Children.Length);
@@ -246,13 +258,14 @@ internal sealed class ClonePlacement(
         return instance.Definition.IsImplied && instance.Lead.Scores[node.Index] <= Score.MinusInfinity;
     }
 
+    /// <summary>Adds the agents' promotion scores to the placement scores of the instances.</summary>
     private void AddPromotionScores()
     {
         Invariant.That(_settings.IsPromotable);
         foreach (var instance in clone.Primitives)
             foreach (var node in state.Nodes)
             {
-                // A score for the promoted role keeps no instance from running.
+                // A negative promotion score is not added if it would keep the instance from running on the node.
                 if (AttributeScore(instance, node) is not { } score) continue;
                 if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
                 if (state.Has(Quirk.GroupsIgnorePromotionScore) && instance.Parent != clone) continue;
@@ -279,18 +292,20 @@ internal sealed class ClonePlacement(
         Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
         || Array.TrueForAll(clone.Primitives, peer => !peer.IsKnownOn[node.Index]);
 
+    /// <summary>Chooses the instances to promote, best first, within the limits per node and per clone.</summary>
     private void Promote()
     {
         Invariant.That(_settings.IsPromotable);
         foreach (var instance in clone.Children) instance.PromotionScore = PromotionScore(instance);
         var promoted = 0;
         var onNode = new int[state.Nodes.Count];
-        foreach (var instance in clone.PlacingOrder
+        // Ties go to the higher current role. After that, a degraded node or an unclean container comes last.
+        var candidates = clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(RoleToKeep)
             .ThenBy(each => each.Primitives[0].Target is { IsDegraded: true } or { IsReserved: true, IsUnclean: true })
-            .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance)
-                && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
+            .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance) && IsBannedFromCurrentNode(instance));
+        foreach (var instance in candidates)
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
@@ -305,6 +320,9 @@ internal sealed class ClonePlacement(
         }
     }
 
+    private static bool IsBannedFromCurrentNode(Instance instance) =>
+        instance.Primitives[0] is { RunningOn: [var current] } first && first.Scores[current.Index] < 0;
+
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
     private Role RoleToKeep(Instance instance)
     {
@@ -317,6 +335,10 @@ internal sealed class ClonePlacement(
         instance.Settings.TargetRole is not (Role.Unpromoted or Role.Stopped)
         && !Array.Exists(instance.Primitives, each => each.HasFailedToPromote);
 
+    /// <summary>
+    /// Computes the score for promoting the instance on its target, from the agent's score, location preferences and
+    /// colocations. A negative result forbids the promotion.
+    /// </summary>
     private int PromotionScore(Instance instance)
     {
         Invariant.That(_settings.IsPromotable);

@@ -2,12 +2,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Turns constraints, sets and groups into colocations of two resources each.</summary>
+/// <summary>
+/// Turns constraints, resource sets, groups and containers into pairwise <see cref="Colocation"/> records, and attaches
+/// each to its two instances.
+/// </summary>
 internal sealed class ColocationReader(ClusterState state)
 {
     public void Read()
     {
         foreach (var resource in state.Resources) ReadGroups(resource);
+        // A top-level resource with a container runs on the node of that container.
         foreach (var inside in state.Primitives)
             if (inside is { Container: { } container } && inside.Parent is null)
                 Add(new Colocation(
@@ -28,6 +32,7 @@ internal sealed class ColocationReader(ClusterState state)
         }
     }
 
+    /// <summary>Colocates each member of a group with the previous member.</summary>
     private static void ReadGroups(Instance instance)
     {
         Invariant.That(instance.Phase == PlacingPhase.Open);
@@ -36,6 +41,7 @@ internal sealed class ColocationReader(ClusterState state)
         for (var index = 1; index < instance.Children.Length; index++)
         {
             var member = instance.Children[index];
+            // A member that is not critical, or the connection of a bundle's replica, does not move earlier members.
             var influences = member.Settings.IsCritical != false
                 && member is not { Definition.IsImplied: true, RemoteNode: not null };
             Add(new Colocation(
@@ -45,7 +51,8 @@ internal sealed class ColocationReader(ClusterState state)
     }
 
     /// <summary>
-    /// In a sequential set each resource depends on the one before it; a set as a whole depends on the set after it.
+    /// Adds the colocations of a constraint with sets. In a sequential set each resource depends on the one before it,
+    /// or with a negative score avoids all before it. A set as a whole depends on the set after it.
     /// </summary>
     private void ReadSets(ColocationConstraint constraint)
     {

@@ -3,10 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Applies colocations to the scores of a resource that is being placed, in two directions. <c>Follow</c> pulls a
-/// dependent towards, or pushes it away from, the nodes of a primary that is already placed. Before a primary is
-/// placed, the scores of its dependents are merged into its own, recursively and scaled by each colocation's score, so
-/// that it prefers nodes where they can run.
+/// Applies colocations to the scores of a resource that is being placed, in two directions. A dependent is pulled
+/// towards, or pushed away from, the nodes of a primary that is already placed. Before a primary is placed, the scores
+/// of its dependents are merged into its own, recursively and scaled by each colocation's score, so that it prefers
+/// nodes where they can run.
 /// </summary>
 internal sealed class ColocationScores(ClusterState state)
 {
@@ -30,7 +30,7 @@ internal sealed class ColocationScores(ClusterState state)
         var inner = instance;
         for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
         {
-            // What is in a container goes where the container goes.
+            // Stop at a clone: what is inside a bundle goes where its container goes.
             if (outer.Clone is not null)
             {
                 all = all.Concat(Enumerable.Reverse(outer.Primaries));
@@ -64,13 +64,16 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         if (whole.Parent is { Clone: not null } clone)
-            all = all.Concat(clone.Dependents.Where(colocation =>
-                (state.Has(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
-                || (!clone.IsEverywhere && colocation.PrimaryRole != Role.Promoted)));
+            all = all.Concat(clone.Dependents.Where(colocation => AppliesToInstances(colocation, clone)));
         return all.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
     }
+
+    /// <summary>Whether a colocation with a whole clone also influences the placement of each instance.</summary>
+    private bool AppliesToInstances(Colocation colocation, Instance clone) =>
+        (state.Has(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
+        || (!clone.IsEverywhere && colocation.PrimaryRole != Role.Promoted);
 
     /// <summary>
     /// Adjusts the dependent's scores to prefer or avoid the nodes on which the primary has been placed.
@@ -97,7 +100,8 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         var hosts = HostsFor(colocation).Select(host => NodeFor(colocation.Dependent, host)).ToList();
-        // Any member can hold the connection with a replica. Without its container it cannot start anyway.
+        // Any member can hold the connection to a bundle's replica, so the colocation becomes a mere preference.
+        // Without its container the connection cannot start anyway.
         if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
             and { Primary.Target: not { IsRemote: true } })
         {
@@ -107,6 +111,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (hosts.Count == 0 && !isIntent && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
+            // The primary runs nowhere, so every node loses the score.
             var before = (int[])scores.Clone();
             foreach (var node in state.Nodes)
                 scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
@@ -115,6 +120,7 @@ internal sealed class ColocationScores(ClusterState state)
         }
         else if (colocation.Score >= Score.Infinity)
         {
+            // A mandatory colocation bans every node that does not match a host.
             var isOfClone = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
             var attribute = state.Has(Quirk.CloneIgnoresAttribute) && isOfClone ? "#uname" : colocation.Attribute;
             foreach (var node in state.Nodes)
@@ -183,7 +189,7 @@ internal sealed class ColocationScores(ClusterState state)
 
     /// <summary>
     /// Returns the clone's scores that count for its promoted role. A dependent that can run beside any instance is no
-    /// reason to demote a primary (a-held-follower-does-not-move-its-primary), although it is in Pacemaker.
+    /// reason to demote a primary, although it is in Pacemaker (scenario a-held-follower-does-not-move-its-primary).
     /// </summary>
     public int[] ForPromotion(Instance clone)
     {
@@ -224,11 +230,15 @@ internal sealed class ColocationScores(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         return (instance.EnclosingClone ?? instance).Primaries.Any(
             colocation => colocation is { DependentRole: Role.Promoted, Score: >= Score.Infinity }
-                && !(state.Has(Quirk.ColocationRanksPromotion) && colocation is
-                    { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false })
+                && !IsIgnoredForPromotion(colocation)
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
+    /// <summary>In Pacemaker, a colocation with any instance of a clone binds only an interleaved dependent.</summary>
+    private bool IsIgnoredForPromotion(Colocation colocation) =>
+        state.Has(Quirk.ColocationRanksPromotion)
+        && colocation is
+            { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false };
     /// <summary>
     /// Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own
     /// dependents.
@@ -252,8 +262,8 @@ internal sealed class ColocationScores(ClusterState state)
         owner?.Blame(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // Dependents of a group as a whole are merged when the group is placed, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
-        var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
-            : dependent.Dependents;
+        var isInEnteredGroup = group is not null && dependent.Parent == group;
+        var more = dependent.IsPrimitive && !isInEnteredGroup ? DependentsOf(dependent) : dependent.Dependents;
         foreach (var further in more)
             if (Influences(further, dependent))
                 Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
@@ -264,11 +274,12 @@ internal sealed class ColocationScores(ClusterState state)
     /// Returns the dependent's score for the node. For a colocation by attribute, that is the best score among the
     /// nodes with the same value.
     /// </summary>
-    private int DependentScoreOn(
-        Instance dependent, Node node, Colocation colocation) => colocation.Attribute == "#uname"
-        ? dependent.Scores[node.Index]
-        : state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute))
-            .Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
+    private int DependentScoreOn(Instance dependent, Node node, Colocation colocation)
+    {
+        if (colocation.Attribute == "#uname") return dependent.Scores[node.Index];
+        var matching = state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute));
+        return matching.Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
+    }
 
     /// <summary>
     /// Returns the node that counts as the host. A container on a remote node is reached through the member that holds
@@ -280,7 +291,7 @@ internal sealed class ColocationScores(ClusterState state)
         return dependent.RemoteNode is not null && node.Connection?.Target is { } member ? member : node;
     }
 
-    /// <summary>The part of a resource that is placed first.</summary>
+    /// <summary>Returns the first member of a group, which is placed first; any other resource is its own.</summary>
     private static Instance First(Instance instance) =>
         instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? First(instance.Children[0]) : instance;
 
@@ -298,6 +309,7 @@ internal sealed class ColocationScores(ClusterState state)
     private bool IsPossible(int[] scores) =>
         state.Nodes.Exists(node => scores[node.Index] >= 0 && node.IsAvailable);
 
+    /// <summary>Whether two nodes have the same value of the attribute. <c>#uname</c> is the node's name.</summary>
     public static bool AreAlike(Node host, Node node, string attribute) =>
         attribute == "#uname" ? host == node
             : host.Attributes[attribute] == node.Attributes[attribute];
@@ -315,16 +327,21 @@ internal sealed class ColocationScores(ClusterState state)
         _ => HostsOf(colocation.Primary, colocation.PrimaryRole),
     };
 
+    /// <summary>Returns the nodes on which the resource has been placed in that role.</summary>
     private IEnumerable<Node> HostsOf(Instance primary, Role role)
     {
         Invariant.That(role != Role.Started);
         if (primary is { Kind: ResourceKind.Bundle, Children: [var replicas, ..] })
         {
-            // The resource inside has the role, its container has the node.
+            // The resource inside the bundle has the role, and its container has the node.
             foreach (var replica in replicas.Children)
-                if (First(replica) is { Target: { } host, IsBlocked: false } && (role == Role.Unknown
-                    || primary.Children.Skip(1).Any(clone => Fits(clone.Children[replica.Number].Primitives[0], role))))
-                    yield return host;
+            {
+                if (First(replica) is not { Target: { } host, IsBlocked: false }) continue;
+                var hasRole = role == Role.Unknown
+                    || primary.Children.Skip(1).Any(clone => Fits(clone.Children[replica.Number].Primitives[0], role));
+                if (hasRole) yield return host;
+            }
+
             yield break;
         }
 

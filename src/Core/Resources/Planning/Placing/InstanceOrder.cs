@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// The order in which the instances of a clone get their nodes: those that may be promoted come first, then those that
-/// run well; those that must move come last.
+/// Sorts the instances of a clone into the order in which they get their nodes: those that cannot be moved come first,
+/// then those with the best promotion scores, then those that may stay on their nodes; those that must move come last.
 /// </summary>
 internal sealed class InstanceOrder(ClusterState state, Instance clone) : IComparer<Instance>
 {
@@ -20,6 +20,7 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
         Invariant.That(one?.Parent == clone && other?.Parent == clone);
         var first = one.Lead;
         var second = other.Lead;
+        // Each criterion breaks the ties of the previous one. False sorts before true.
         var order = MayWait(first).CompareTo(MayWait(second));
         if (order == 0 && !MayWait(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
         if (order == 0) order = (Rank(first) == Unwanted).CompareTo(Rank(second) == Unwanted);

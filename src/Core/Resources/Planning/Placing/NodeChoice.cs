@@ -8,8 +8,10 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class NodeChoice(ClusterState state)
 {
+    // The available nodes without a negative score, for the current primitive. The list is reused between calls.
     private readonly List<Node> _possible = new(state.Nodes.Count);
 
+    /// <summary>Returns the best node for the primitive; null if no node may run it.</summary>
     public Node? Best(Instance instance, Reservations? reservations)
     {
         Invariant.That(instance.IsPrimitive);
@@ -25,9 +27,10 @@ internal sealed class NodeChoice(ClusterState state)
             if (best is null || Compare(instance, node, best) < 0)
                 best = node;
         if (best is null || instance.RunningOn is not [var current, ..] || !nodes.Contains(current)) return best;
-        // A resource that has no reason to move stays.
-        return instance.Scores[best.Index] > 0 && instance.Scores[current.Index] == instance.Scores[best.Index]
-            ? current : best;
+        // Stay on the current node if it ties for a best score that is positive.
+        var isCurrentAsGood = instance.Scores[best.Index] > 0
+            && instance.Scores[current.Index] == instance.Scores[best.Index];
+        return isCurrentAsGood ? current : best;
     }
 
     private bool MayStayOn(Instance instance, Node home)
@@ -36,6 +39,7 @@ internal sealed class NodeChoice(ClusterState state)
         return !state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home);
     }
 
+    /// <summary>Returns the candidates with enough capacity, and records the lack of it for the others.</summary>
     private List<Node> WithRoom(Instance instance, Reservations? reservations)
     {
         var free = _possible.FindAll(node => reservations?.Forbid(instance, node) != true);
@@ -64,6 +68,7 @@ internal sealed class NodeChoice(ClusterState state)
     private static bool IsLastChoice(Instance instance, Node node) =>
         node.IsDegraded && !instance.RunningOn.Contains(node);
 
+    /// <summary>Returns a negative number if the first node is the better one.</summary>
     private int Compare(Instance instance, Node one, Node other)
     {
         Invariant.That(instance.IsPrimitive);

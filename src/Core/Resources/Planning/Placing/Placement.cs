@@ -58,10 +58,15 @@ internal sealed class Placement(ClusterState state)
         return connection is not { Container: not null, RunningOn: [{ IsOnline: true }] };
     }
 
-    private bool MayRunAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node)
-        || (node.Kind == NodeKind.Remote && each.IsProbedOn(node)
-            && Array.TrueForAll((each.EnclosingClone ?? each).Primitives, peer => !peer.IsKnownOn[node.Index])));
+    private bool MayRunAnything(Node node) => Array.Exists(
+        state.Primitives, each => each.RunningOn.Contains(node) || IsUnprobedOnRemote(each, node));
 
+    /// <summary>Whether the primitive should be probed on a remote node, but its state there is unknown.</summary>
+    private static bool IsUnprobedOnRemote(Instance primitive, Node node) =>
+        node.Kind == NodeKind.Remote && primitive.IsProbedOn(node)
+        && Array.TrueForAll((primitive.EnclosingClone ?? primitive).Primitives, peer => !peer.IsKnownOn[node.Index]);
+
+    /// <summary>Places a resource unless that has begun. A child is placed as part of its unplaced parent.</summary>
     public void Place(Instance instance)
     {
         if (instance.Phase != PlacingPhase.Open) return;
@@ -79,6 +84,7 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(!instance.IsPrimitive || instance.NextRole != Role.Unknown);
     }
 
+    /// <summary>Places the primitive's primaries, applies its colocations, and assigns it the best node.</summary>
     public Node? PlacePrimitive(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
@@ -86,8 +92,9 @@ internal sealed class Placement(ClusterState state)
         var rolesPlace = state.Has(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {
-            if (colocation.DependentRole == Role.Promoted
-                && !(rolesPlace && colocation.Score is < 0 and > Score.MinusInfinity)) continue;
+            // A colocation of the promoted role does not affect where the instance runs, except by this quirk.
+            var appliesByQuirk = rolesPlace && colocation.Score is < 0 and > Score.MinusInfinity;
+            if (colocation.DependentRole == Role.Promoted && !appliesByQuirk) continue;
             if (rolesPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
@@ -112,7 +119,7 @@ internal sealed class Placement(ClusterState state)
             foreach (var node in state.Nodes)
                 instance.RuleOut(node, new(ReasonKind.Setting, "stop-all-resources"));
         if (mustStop) return null;
-        // What is inside a container has no choice; if that does not run, nothing in it can be started.
+        // A resource in a bundle has no choice of node. If its container does not run, it cannot be started.
         return instance.Home ?? _choice.Best(instance, Reservations);
     }
 

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Resources.Scheduling;
 
+/// <summary>What a partition without quorum does with its resources (Pacemaker's <c>no-quorum-policy</c>).</summary>
 internal enum QuorumPolicy
 {
     Stop,
@@ -19,10 +20,10 @@ internal sealed record ClusterOptions
 {
     public bool FencingEnabled { get; init; }
 
-    /// <summary>Every node has a watchdog.</summary>
+    /// <summary>Whether every node has a watchdog.</summary>
     public bool HasWatchdog { get; init; }
 
-    /// <summary>Nodes that lose contact fence themselves.</summary>
+    /// <summary>Whether nodes that lose contact fence themselves.</summary>
     public bool HasWatchdogFencing { get; init; }
 
     public string FencingAction { get; init; } = "reboot";
@@ -33,6 +34,7 @@ internal sealed record ClusterOptions
 
     public bool StartupProbes { get; init; } = true;
 
+    /// <summary>Whether resources may run on any node by default. If false, the cluster is opt-in.</summary>
     public bool Symmetric { get; init; } = true;
 
     public bool Maintenance { get; init; }
@@ -41,7 +43,7 @@ internal sealed record ClusterOptions
 
     public bool ShutdownLock { get; init; }
 
-    /// <summary>In seconds; zero for no limit.</summary>
+    /// <summary>How long a shutdown lock lasts, in seconds; zero for no limit.</summary>
     public long ShutdownLockLimit { get; init; }
 
     public bool StopOrphans { get; init; } = true;

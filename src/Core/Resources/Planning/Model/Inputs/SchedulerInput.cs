@@ -15,9 +15,10 @@ public sealed record SchedulerInput
     /// <summary>Whether the partition has had quorum since it began. Only then can it have lost quorum.</summary>
     public bool HadQuorum { get; init; }
 
-    /// <summary>The id of the node that decides.</summary>
+    /// <summary>The id of the coordinator node.</summary>
     public string? Coordinator { get; init; }
 
+    /// <summary>The cluster options of a CIB, as unparsed attributes.</summary>
     public IReadOnlyList<AttributeBlock> Options { get; init; } = [];
 
     /// <summary>Replaces <see cref="Options"/> in an Ocf cluster.</summary>
@@ -44,13 +45,15 @@ public sealed record SchedulerInput
     /// <summary>Names for several resources: tags, and templates for the resources made from them.</summary>
     public IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> Tags { get; init; } = [];
 
+    /// <summary>The status section of a CIB: what is recorded of each node and its resources.</summary>
     public IReadOnlyList<NodeRecord> Status { get; init; } = [];
 
     /// <summary>Whether to plan as Pacemaker does, including the needless steps that an Ocf cluster avoids.</summary>
     public bool IsOfPacemaker { get; init; }
 
     /// <summary>
-    /// The checksum that a node records of an operation's parameters. Null if changes of parameters need no notice.
+    /// Computes the checksum that a node records of an operation's parameters. If null, changed parameters are not
+    /// detected.
     /// </summary>
     public Func<IReadOnlyList<KeyValuePair<string, string>>, string>? Digest { get; init; }
 }
