@@ -150,9 +150,9 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, II
     public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.WeighPlaces(Configuration.Groups[group]);
 
     /// <summary>
-    /// Predicts by a dry run the actions that an operator's command would cause. <paramref name="subject"/> is the index
-    /// of the resource or group, and is ignored for a command on a node. Like all predictions here, it returns null
-    /// while this node has no complete overview of the cluster.
+    /// Predicts by a dry run the actions that an operator's command would cause. <paramref name="subject"/> is the
+    /// index of the resource or group, and is ignored for a command on a node. Like all predictions here, it returns
+    /// null without quorum, or while a member has not reported.
     /// </summary>
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
         Foresee(command, node, GetSubjectId(command, subject));

@@ -3,10 +3,12 @@ using Ocf.Configuration;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Lists the configured location scores that name a node: preferences for the sign 1, and bans for -1.
+/// Lists, for the status, the configured location scores that name a node. The <c>sign</c> parameter selects
+/// preferences (1) or bans (-1).
 /// </summary>
 internal static class ConfiguredLocations
 {
+    /// <summary>Lists the scores in the group's own definition.</summary>
     public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, ResourceGroup group, int sign)
     {
         foreach (var node in cluster.AllNodes)
@@ -17,6 +19,7 @@ internal static class ConfiguredLocations
         }
     }
 
+    /// <summary>Lists the scores of the cluster's location constraints.</summary>
     public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, int sign)
     {
         foreach (var each in cluster.Locations)

@@ -248,8 +248,8 @@ internal sealed class ScheduledPlan
     }
 
     /// <summary>
-    /// Whether due steps are queued by node. A backlog can delay a promotion, so a schedule with a promotion uses queues
-    /// only if it is long.
+    /// Whether due steps are queued by node. A backlog can delay a promotion, so a schedule with a promotion uses
+    /// queues only if it is long.
     /// </summary>
     private bool UsesQueues() => Schedule.Steps.Length > ManySteps || (_model.Groups.Length > ManyGroups
         && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote));

@@ -78,9 +78,9 @@ internal static class StandingRules
     private static bool IsLeftAlone(NodeId node, in Situation situation)
     {
         if (!situation.Away.Contains(node)) return false;
-        var fencesNothing = situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false };
-        if (fencesNothing || situation.Maintenance.Contains(node)) return true;
-        if (situation.Reported != situation.Members) return true;
+        var properties = situation.Configuration.Properties;
+        if (properties is { MaintenanceMode: true } or { FencingEnabled: false }) return true;
+        if (situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
 
         // Spare the node only if it is known what it has left running, and none of that is managed.
         foreach (var group in situation.Configuration.Groups)
@@ -99,7 +99,7 @@ internal static class StandingRules
         situation.Configuration.Properties.MaintenanceMode
         && !(HasWorked(node, situation) && ResetsItself(node, situation.Configuration));
 
-    /// <summary>Whether the node has a watchdog, and no shared device in any of its fencing levels.</summary>
+    /// <summary>Whether the node has a watchdog, and no fence device other than a plain watchdog.</summary>
     private static bool ResetsItself(NodeId node, ClusterConfiguration cluster) =>
         cluster.WatchdogOf(node) is not null
         && !cluster.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared));

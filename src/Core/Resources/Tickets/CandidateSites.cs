@@ -25,7 +25,7 @@ internal sealed class CandidateSites
             _sites[site] = (request.Shortfall, now + request.Silence + request.Silence);
     }
 
-    /// <summary>Returns the sites other than <paramref name="site"/> that have lately reported they could use it.</summary>
+    /// <summary>Returns the other sites that have recently reported that they could use the ticket.</summary>
     public CandidateSite[] Beside(string site, Instant now) =>
     [
         .. from each in _sites

@@ -33,7 +33,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     // When another site was first and last seen to be better. A failure that expires interrupts that for a moment.
     private (Instant First, Instant Last)? _outdone;
 
-    /// <summary>Whether the service has run long enough, after the handover that began this term, to end the streak.</summary>
+    /// <summary>Whether the service has run long enough in this term to end a streak of handovers.</summary>
     public bool HasServed => _servedIn == client.Term && client.Term.Streak > 0;
 
     /// <summary>The number of handovers in a row that have not led to a lasting service.</summary>
@@ -66,7 +66,8 @@ internal sealed class TicketHandover(string site, TicketClient client)
 
     /// <summary>
     /// Hands the ticket over once another site has been better for the ticket's <c>expire</c> time.
-    /// <paramref name="mayAct"/> says whether this node coordinates a view with quorum whose nodes all support handovers.
+    /// <paramref name="mayAct"/> says whether this node coordinates a view with quorum whose nodes all support
+    /// handovers.
     /// </summary>
     public void Advance(Instant now, TicketUse use, bool mayAct)
     {

@@ -42,13 +42,16 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     // The site's shutdown, if one has begun in this view.
     private (IReadOnlyList<string> Tickets, Instant Since)? _closing;
     private bool _isClosed;
+
+    // The random id that this incarnation generated. See SiteLessees.
     private ulong _lessee;
     private TicketLease[] _raised = [];
 
-    // The peers that have answered in this view; those that have answered in the current exchange; the state last
-    // shared.
+    // The peers that have answered in this view, and those that have answered in the current exchange.
     private NodeSet _answered;
     private NodeSet _responsive;
+
+    // For each ticket, the state that was last sent to the peers. A change begins a new exchange.
     private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[] _shared = [];
     private Instant _now;
     private Instant _timerAt;
@@ -77,25 +80,40 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     public IEnumerable<StatusValue> Status => Tickets.SelectMany(each =>
         new StatusValue[] { new(each.Ticket, Text: each.State), new($"{each.Ticket} holder", Text: each.Holder) });
 
-    public IEnumerable<Finding> Findings => _tickets.SelectMany(each => each.Findings).Concat(
+    public IEnumerable<Finding> Findings => _tickets.SelectMany(each => each.Findings)
+        .Concat(DrainingFindings)
+        .Concat(SameNameFindings)
+        .Concat(_tickets.Select(each => each.Handover.FindingAt(_now)).OfType<Finding>());
+
+    private IEnumerable<Finding> DrainingFindings =>
         from each in _tickets
         where each.Client.StateAt(_now) == LeaseState.Draining && DutyOf(each) == TicketDuty.Keep
         from node in Undrained(each).Select(cluster.NameOf)
-        select Draining.About(each.Id, node)).Concat(
+        select Draining.About(each.Id, node);
+
+    private IEnumerable<Finding> SameNameFindings =>
         from each in _tickets
         where IsCoordinator && _decided is { Quorate: true } && each.Client.IsHeldByNamesake
             && each.LeaseAt(_now, awaitsPeers: false).State == LeaseState.None
-        select HeldByNamesake.About(each.Id)).Concat(
-        _tickets.Select(each => each.Handover.FindingAt(_now)).OfType<Finding>());
+        select HeldByNamesake.About(each.Id);
 
     private bool IsCoordinator => _decided?.View.Coordinator == self;
 
     private bool IsRemote => cluster.RemoteNodes.Contains(self);
 
-    private NodeSet Peers => _decided?.View is not { Level: >= FeatureLevel.Tickets } view ? NodeSet.Empty
-        : IsCoordinator ? view.Nodes - self
-        : NodeSet.Of(view.Coordinator);
+    /// <summary>
+    /// The nodes with which this one shares leases: all others for the coordinator, and otherwise only the coordinator.
+    /// </summary>
+    private NodeSet Peers
+    {
+        get
+        {
+            if (_decided?.View is not { Level: >= FeatureLevel.Tickets } view) return NodeSet.Empty;
+            return IsCoordinator ? view.Nodes - self : NodeSet.Of(view.Coordinator);
+        }
+    }
 
+    /// <summary>The peers that may be asked to relay a call to an arbiter.</summary>
     private NodeSet Relays =>
         _decided is { View.Level: >= FeatureLevel.TicketRelays } ? Peers & cluster.MemberNodes : NodeSet.Empty;
 
@@ -227,8 +245,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var others = cluster.AllNodes - self;
         var off = _standings.Current.Off;
         if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
-        var ended = _tickets.Where(each => _now < each.Client.Lease.Until)
-            .Select(each => new EndedLessee(each.Id, each.Client.EndLessee())).ToArray();
+        var ended = _tickets
+            .Where(each => _now < each.Client.Lease.Until)
+            .Select(each => new EndedLessee(each.Id, each.Client.EndLessee()))
+            .ToArray();
         if (ended.Length > 0) effects.Write(new EndedLesseesRecord(ended));
     }
 
@@ -269,7 +289,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     {
         // The echo is this node's own send time, which the peer returns. The peer measured its lease after that time.
         Instant? askedAt = shared.Echo is { } echo ? new Instant(echo) : null;
-        // A view has one incarnation of this node, and so one clock.
+        // A view has one incarnation of this node, and so one clock. An echo from the future is therefore invalid.
         if (askedAt > _now || askedAt?.Ticks < 0)
         {
             effects.Reject(from, shared);
@@ -278,9 +298,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
         foreach (var each in shared.Tickets)
         {
+            if (Find(each.Ticket) is not { } ticket) continue;
             // A member that was suspended must not bring an old lease back to its site.
-            if (Find(each.Ticket) is { } ticket)
-                ticket.OnShared(from, each, IsCoordinator && ticket.Client.IsHeldElsewhere ? null : askedAt);
+            var ignoresLease = IsCoordinator && ticket.Client.IsHeldElsewhere;
+            ticket.OnShared(from, each, ignoresLease ? null : askedAt);
         }
 
         if (askedAt is not null)
@@ -295,7 +316,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         view, _now.Ticks, echo, isLast,
         [.. _tickets.Select(each => each.Share(_now, _idle.Contains(each.Id)))]);
 
-    /// <returns>The reason for refusing the command; null if it has begun.</returns>
+    /// <summary>Begins an operator's command. Returns the reason for refusing it, or null if it has begun.</summary>
     private string? TryBegin(ChangeTicket request)
     {
         if (Find(request.Ticket) is not { } ticket) return $"'tickets' in the cluster file has no '{request.Ticket}'";
@@ -329,6 +350,14 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             effects.Raise(new SiteClosed(CurrentView));
         }
 
+        ShareChanges(effects);
+        RaiseChangedLeases(effects);
+        SetTimer(effects);
+    }
+
+    /// <summary>Begins a new exchange with the peers if the state of any ticket has changed.</summary>
+    private void ShareChanges(Effects effects)
+    {
         var state = _tickets.Select(each => (
             each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idle.Contains(each.Id),
             each.Client.Lessees.Present, each.Inherits, Relays.IsEmpty ? 0 : each.Routes.Unreached));
@@ -338,16 +367,27 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             _responsive = NodeSet.Empty;
             effects.Send(Peers, Share(_decided.View.Id, echo: null, isLast: false));
         }
+    }
 
+    private void RaiseChangedLeases(Effects effects)
+    {
         var leases = _tickets.Select(each => each.LeaseAt(_now, IsCoordinator && !_answered.Contains(Peers)));
         if (!leases.SequenceEqual(_raised))
         {
             _raised = [.. leases];
             effects.Raise(new TicketLeasesChanged(_raised));
         }
-        var next = _raised.Select(each => each.Until).Concat(_tickets.Select(each => each.Client.NextPoll))
+    }
+
+    /// <summary>Sets the timer for the next expiry, poll or relay deadline, unless an earlier one is set.</summary>
+    private void SetTimer(Effects effects)
+    {
+        var next = _raised.Select(each => each.Until)
+            .Concat(_tickets.Select(each => each.Client.NextPoll))
             .Concat(_tickets.SelectMany(each => each.Routes.Deadlines))
-            .Where(time => time > _now).DefaultIfEmpty().Min();
+            .Where(time => time > _now)
+            .DefaultIfEmpty()
+            .Min();
         if (next > _now && (next < _timerAt || _timerAt <= _now))
         {
             _timerAt = next;
@@ -355,7 +395,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         }
     }
 
-    /// <returns>False while the members of a site that shuts down are to wait for the release of this ticket.</returns>
+    /// <summary>
+    /// Advances the ticket's handover. Returns false while a site that shuts down must wait for the ticket's release.
+    /// </summary>
     private bool AdvanceHandover(SiteTicket ticket)
     {
         var mayAct = IsCoordinator && _decided is { Quorate: true, View.Level: >= FeatureLevel.TicketHandovers };
@@ -367,6 +409,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 || ticket.Handover.TryClose(_now, cluster.MemberNodes.Count == 1, mayRelease);
         }
 
+        // A ticket that the manager's report leaves out is unusable. Without any report, it counts as fully usable.
         var use = _uses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
         ticket.Handover.Advance(_now, use ?? new(ticket.Id, Shortfall: 0), mayAct);
         return true;
@@ -381,9 +424,12 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (!IsCoordinator || _decided is not { Quorate: true, View: { Level: >= FeatureLevel.Tickets } view })
             return TicketDuty.Watch;
 
-        // With a stalled disk an isolated coordinator keeps its view (a-ticket-expires-without-quorum-or-disk).
+        // An isolated coordinator with a stalled disk keeps its view, so also require answers from a majority of the
+        // members (scenario a-ticket-expires-without-quorum-or-disk).
         var members = view.Nodes & cluster.MemberNodes;
-        if (2 * ((_responsive + self) & members).Count <= members.Count) return TicketDuty.Watch;
+        var responsiveMembers = (_responsive + self) & members;
+        if (2 * responsiveMembers.Count <= members.Count) return TicketDuty.Watch;
+
         var undrained = Undrained(ticket);
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && !_detached.Contains(undrained);
@@ -394,14 +440,13 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     /// <summary>
     /// Whether a node that counts as off may still hold a lease. Fabric fencing leaves a node running
-    /// (a-move-waits-for-the-lease-of-a-node-that-keeps-its-power), and a node of a pair that may start alone may have
-    /// done so since it was off.
+    /// (scenario a-move-waits-for-the-lease-of-a-node-that-keeps-its-power). In a two-member cluster whose nodes may
+    /// start alone, the node may have started again since it was off.
     /// </summary>
     private bool MayHaveLeaseWhileOff(NodeId node) => PairRules.StartsAlone(cluster)
         || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 
     /// <summary>The nodes that may still run resources of the ticket, because they are neither idle nor off.</summary>
-
     private NodeSet Undrained(SiteTicket ticket)
     {
         var nodes = cluster.AllNodes - ticket.Drained;

@@ -9,8 +9,9 @@ namespace Ocf.Resources;
 /// The greater term wins, and a failover does not change the term.
 /// </summary>
 /// <param name="Number">
-/// From the highest bits down: the commands, the handovers since the last one, the <see cref="Streak"/>, and the
-/// commands of release 0.2.0. So no handover overtakes a command that is given at the same time.
+/// Four bit fields, from the highest bits down: the count of commands, the count of handovers since the last command,
+/// the <see cref="Streak"/>, and the count of commands from release 0.2.0. Because commands have the highest bits, no
+/// handover overtakes a command that is given at the same time.
 /// </param>
 /// <param name="Site">Where the ticket was granted; empty if it was revoked.</param>
 [Wire]
@@ -26,7 +27,7 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     public bool IsGrant => Site != "";
 
     /// <summary>
-    /// Whether a handover began this term. Low bits show that a command of release 0.2.0 came after it.
+    /// Whether a handover began this term. If the lowest field is not zero, a command of release 0.2.0 came after it.
     /// </summary>
     public bool IsHandover => Number % CommandStep >= HandoverStep && Number % StreakStep == 0;
 
@@ -39,6 +40,7 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     public bool Precedes(TicketTerm other) =>
         Number < other.Number || (Number == other.Number && string.CompareOrdinal(Site, other.Site) < 0);
 
+    /// <summary>Returns the later of the two terms.</summary>
     public TicketTerm OrLater(TicketTerm other) => Precedes(other) ? other : this;
 
     public TicketTerm AfterCommand(string site) => new((Number / CommandStep + 1) * CommandStep, site);
@@ -47,9 +49,13 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
         new((Number / HandoverStep + 1) * HandoverStep + (ulong)streak * StreakStep, site);
 }
 
+/// <summary>What a <see cref="TicketRequest"/> asks the arbiter to do.</summary>
 internal enum TicketAction
 {
+    /// <summary>The site only reads the ticket's state.</summary>
     Query,
+
+    /// <summary>The site asks for a new lease.</summary>
     Acquire,
 
     /// <summary>
@@ -64,8 +70,10 @@ internal enum TicketAction
 /// <summary>The intent of the sender of a <see cref="TicketRequest"/>.</summary>
 internal enum TicketStance
 {
-    /// <summary>The sender does not coordinate a view with quorum.</summary>
+    /// <summary>The sender only observes, because it does not coordinate a view with quorum.</summary>
     Watches,
+
+    /// <summary>The sender coordinates a view with quorum, so its site is a candidate for the ticket.</summary>
     Wants,
 
     /// <summary>
@@ -116,8 +124,8 @@ internal sealed partial record TicketRequest(
 /// <param name="Unseen">A site that has not asked since the arbiter started; empty for none.</param>
 /// <param name="Differing">A site with another reservation time; empty for none.</param>
 /// <param name="Lessee">The lessee of the reservation; zero from an arbiter of release 0.2.0.</param>
-/// <param name="HasCopy">Another lessee keeps asking under the name of the holder.</param>
-/// <param name="Candidates">The other sites that would take it now.</param>
+/// <param name="HasCopy">Another lessee, such as a cloned site, keeps asking under the name of the holder.</param>
+/// <param name="Candidates">The other sites that would acquire the ticket now.</param>
 /// <param name="IsHolderIdle">The holder has last reported that it cannot run the resources of the ticket.</param>
 [Wire(42, 1), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketAnswer(
@@ -145,7 +153,7 @@ internal sealed partial record TicketAnswer(
 internal readonly partial record struct CandidateSite(
     [Max(ArbitratedTicket.MaxName)] string Site, [Max(TicketUse.Unusable)] int Shortfall);
 
-/// <summary>The arbiter does not serve that ticket to the sender.</summary>
+/// <summary>An arbiter's refusal to serve the ticket to the sender, with the reason for operators.</summary>
 [Wire(42, 2), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
 
@@ -212,6 +220,10 @@ internal sealed partial record TicketRelayed(ViewId View, long Call, TicketAnswe
 }
 
 /// <summary>What an arbiter stores of a ticket. A renewal changes nothing in it.</summary>
+/// <param name="Slot">The key of this record in the arbiter's store.</param>
+/// <param name="Arbiters">The number of the ticket's arbiters.</param>
+/// <param name="Holder">The site for which the ticket is reserved; empty for none.</param>
+/// <param name="HeldIn">The term of the last reservation.</param>
 /// <param name="Reservation">How long the holder keeps the ticket after a restart of the arbiter.</param>
 /// <param name="IsQuarantined">A lease that this store does not know may still be in force.</param>
 [Wire(42, 32), Since(FeatureLevel.Tickets)]
@@ -246,5 +258,5 @@ internal readonly partial record struct EndedLessee(
 internal sealed partial record EndedLesseesRecord(
     [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<EndedLessee> Lessees) : Record;
 
-/// <summary>A poll, or the end of a lease, is due.</summary>
+/// <summary>Fires when a poll, the end of a lease or a relay's deadline is due.</summary>
 internal sealed record TicketTimer(Instant Due) : Alarm;

@@ -32,7 +32,7 @@ public sealed partial record TicketsListed(
     internal override bool IsObservation => true;
 }
 
-/// <summary>One arbitrated ticket.</summary>
+/// <summary>The state of one arbitrated ticket, as a node reports it to clients.</summary>
 /// <param name="State">One of granted, releasing, elsewhere, vacant, revoked and unknown.</param>
 /// <param name="Holder">The site that has it; empty if none has, or that is unknown.</param>
 /// <param name="Detail">An explanation of the state, for people to read.</param>
@@ -43,10 +43,19 @@ public sealed partial record TicketStatus(
     [Max(ArbitratedTicket.MaxName)] string Holder,
     [Max(400)] string Detail)
 {
+    /// <summary>The state of a ticket that this site holds.</summary>
     public const string Granted = "granted";
+
+    /// <summary>The state of a ticket that no site acquires until an operator grants it.</summary>
     public const string Revoked = "revoked";
+
+    /// <summary>Another site holds the ticket, or another cluster with this site's name does.</summary>
     internal const string Elsewhere = "elsewhere";
+
+    /// <summary>The holder of an earlier term keeps the ticket until its resources have stopped.</summary>
     internal const string Releasing = "releasing";
+
+    /// <summary>This node has no lease, and no majority of the arbiters agrees on a holder.</summary>
     internal const string Unknown = "unknown";
 }
 

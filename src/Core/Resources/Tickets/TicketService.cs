@@ -42,6 +42,7 @@ internal sealed class TicketService : IArbiterService
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
 
         if (known is not null) Remove(known.Record, effects);
+        // A ticket that is new to this arbiter begins in quarantine, because a site may still have a lease on it.
         _lastSlot++;
         var record = new TicketRecord(
             _lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
@@ -66,7 +67,8 @@ internal sealed class TicketService : IArbiterService
 
     /// <summary>The tickets that this site holds, and that a clone of the site also asks for.</summary>
     public IEnumerable<string> ContestedAt(Instant now, string site) => _tickets.Values
-        .Where(each => each.Record.Holder == site && each.HasCopyAt(now)).Select(each => each.Record.Ticket);
+        .Where(each => each.Record.Holder == site && each.HasCopyAt(now))
+        .Select(each => each.Record.Ticket);
 
     private static bool IsInvalid(TicketRequest request)
     {
@@ -78,6 +80,7 @@ internal sealed class TicketService : IArbiterService
     private void Remove(TicketRecord record, Effects effects)
     {
         _tickets.Remove(record.Ticket);
+        // A record without a term was never stored.
         if (record.Term != TicketTerm.None) effects.Delete(new RecordRange(record.Tag, record.Slot, record.Slot));
     }
 }

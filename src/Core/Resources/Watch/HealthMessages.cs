@@ -5,6 +5,7 @@ namespace Ocf.Resources;
 /// <summary>How a client judges its own resource, and which recovery it recommends.</summary>
 public enum ResourceHealth
 {
+    /// <summary>The resource works as it should.</summary>
     Ok,
 
     /// <summary>The resource works, but not as it should. The status shows that, and nothing is recovered.</summary>
@@ -17,9 +18,10 @@ public enum ResourceHealth
     FailedHere,
 }
 
-/// <summary>What became of a <see cref="ReportHealth"/>.</summary>
+/// <summary>How the node handled a <see cref="ReportHealth"/>.</summary>
 public enum HealthOutcome
 {
+    /// <summary>The node has applied the report.</summary>
     Accepted,
 
     /// <summary>The instance does not run on this node: it is being stopped, or was replaced.</summary>
@@ -27,6 +29,8 @@ public enum HealthOutcome
 
     /// <summary>The node is under maintenance, and watches nothing.</summary>
     NotWatched,
+
+    /// <summary>The configuration has no resource with that id.</summary>
     NoSuchResource,
 
     /// <summary>The configuration allows no reports about the resource.</summary>
@@ -57,7 +61,7 @@ public sealed partial record ReportHealth(
 
 /// <summary>The answer to a <see cref="ReportHealth"/>.</summary>
 /// <param name="Instance">
-/// Names the instance that ran when the report came, until this node restarts; zero if none ran.
+/// Identifies the instance that ran when the report arrived, and is valid until this node restarts. Zero if none ran.
 /// </param>
 [Wire(6, 17), Since(2)]
 public sealed partial record HealthNoted(HealthOutcome Outcome, ulong Instance = 0) : ClientAnswer;

@@ -13,17 +13,20 @@ namespace Ocf.Resources;
 /// a monitor runs, <c>InstanceHealth</c> decides when warning signs amount to a failure, and <c>ResourceTraces</c>
 /// keeps the evidence.
 /// </remarks>
-/// <param name="number">Names the resource in timers.</param>
+/// <param name="resource">The resource's definition.</param>
+/// <param name="number">Identifies the resource in timers.</param>
 internal sealed class InstanceHealth(Resource resource, int number)
 {
     private const int ChecksInLimit = 4;
 
-    // For each monitor, the plain one first: one bit per recent result, set if it was bad, and why it last reported
-    // trouble.
+    // For each monitor (index 0 is the default monitor): one bit per recent result, set if it was bad, and the reason
+    // for which it last reported trouble.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
+
+    // The concern in the client's last health report; null if there was none.
     private string? _reported;
 
-    // The generation in which the running start grace began; zero outside a start grace.
+    // The generation in which the current start-grace period began; zero outside such a period.
     private long _grace;
 
     // The heartbeat checks since the last heartbeat.
@@ -32,9 +35,10 @@ internal sealed class InstanceHealth(Resource resource, int number)
     /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>
     public ulong? Number { get; set; }
 
+    /// <summary>Whether the instance is in its <c>start-grace</c>, during which bad results do not count.</summary>
     public bool IsInGrace => _grace != 0;
 
-    /// <summary>A failure that waits for the end of the agent's call.</summary>
+    /// <summary>A failure that is to be handled once the agent's current call has ended.</summary>
     public FailureNoticed? Failure { get; set; }
 
     /// <summary>Why the instance is degraded; null if it is healthy.</summary>
@@ -72,7 +76,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
         if (over.Generation == _grace) _grace = 0;
     }
 
-    /// <summary>The node could not launch the agent for the last monitor.</summary>
+    /// <summary>Whether the node could not launch the agent for the last monitor.</summary>
     public bool IsUnmonitored { get; set; }
 
     /// <summary>
@@ -108,7 +112,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
-    // The first check may have come right after a heartbeat.
+    // One check is not counted, because the first may have come right after a heartbeat.
     private bool IsSilentFor(TimeSpan span) =>
         span > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= span.Ticks;
 }

@@ -7,8 +7,9 @@ namespace Ocf.Resources;
 /// Schedules the monitors of one resource (paper 4.4.2). An interval counts from the end of the last run, so a monitor
 /// never overlaps itself. Monitors that come due while the agent is busy wait, and run round-robin.
 /// </summary>
-/// <param name="self">Makes the jitter of the nodes differ.</param>
-/// <param name="number">Names the resource in timers.</param>
+/// <param name="resource">The resource's definition.</param>
+/// <param name="self">This node, whose index makes its jitter differ from that of the others.</param>
+/// <param name="number">Identifies the resource in timers.</param>
 internal sealed class MonitorSchedule(Resource resource, NodeId self, int number)
 {
     /// <summary>A multiplier whose multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
@@ -19,30 +20,33 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     // Grows with each change of the resource's state. A timer of an earlier generation is ignored.
     private long _generation;
 
-    // One bit for each monitor that is due. Bit 0 is the plain monitor.
+    // One bit for each monitor that is due. Bit 0 is the default monitor.
     private uint _due;
     private uint _draws;
 
-    /// <summary>The monitor that runs, or ran last.</summary>
+    /// <summary>The number of the monitor that runs, or ran last.</summary>
     public int Current { get; private set; }
 
     public bool IsAnyDue => _due != 0;
 
+    /// <summary>Number 0 is the resource's default monitor, and the additional monitors follow from 1.</summary>
     public RecurringMonitor this[int monitor] =>
         monitor == 0 ? new(resource.Monitor, resource.MonitorTimeout) : resource.Watch.Monitors[monitor - 1];
 
     /// <summary>Restarts the schedule after the resource has changed state.</summary>
-    /// <param name="role">Null in a state that no monitor checks.</param>
+    /// <param name="role">The resource's new role; null in a state that no monitor checks.</param>
+    /// <param name="generation">Identifies the new state, so that timers of earlier states are ignored.</param>
     /// <param name="staggers">
     /// Spreads the first runs over the interval. A starting node finds all resources at once, and must not check them
     /// all at once.
     /// </param>
-    /// <param name="isDue">The plain monitor runs at once, also if it has no interval.</param>
+    /// <param name="isDue">The default monitor runs at once, even if it has no interval.</param>
     /// <param name="isPrompt">Each monitor first runs at once, and not after its interval.</param>
+    /// <param name="effects">Receives the timers.</param>
     public void Begin(MonitorRole? role, long generation, bool staggers, bool isDue, bool isPrompt, Effects effects)
     {
         Invariant.That(generation > _generation);
-        Invariant.That(role != MonitorRole.Started); // The state says in which role it runs.
+        Invariant.That(role != MonitorRole.Started); // The caller names the exact role of a running resource.
         _generation = generation;
         _due = isDue ? 1u : 0;
         if (role is null) return;

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// Keeps the evidence of resource failures on this node (paper 4.4.2), and streams trace entries to the clients that
 /// follow a resource. The first failure is kept until a cleanup, because later ones are often only its consequences.
 /// </summary>
-/// <remarks>Resources are named by their numbers, which a change of the configuration leaves as they are.</remarks>
+/// <remarks>Resources are identified by their numbers, which survive a change of the configuration.</remarks>
 internal sealed class ResourceTraces
 {
     private readonly SortedDictionary<int, List<TraceEntry>> _failures = [];
@@ -14,6 +14,7 @@ internal sealed class ResourceTraces
 
     public bool IsFollowed => _followers.Count > 0;
 
+    /// <summary>Sends the entry to the resource's followers, and stores it if it is a failure.</summary>
     public void Add(int resource, TraceEntry entry, Effects effects)
     {
         Invariant.That(entry.Text != "");
@@ -32,6 +33,7 @@ internal sealed class ResourceTraces
         failures.Add(entry);
     }
 
+    /// <summary>Answers with the stored failures, and registers the client as a follower if it asks for that.</summary>
     public void Report(int resource, TraceResource request, Effects effects)
     {
         Invariant.That(resource >= 0);
@@ -44,7 +46,7 @@ internal sealed class ResourceTraces
 
     public void Forget(int resource) => _failures.Remove(resource);
 
-    /// <summary>The clients that follow a deleted resource are told that there is no such resource.</summary>
+    /// <summary>Drops the traces of deleted resources, and tells their followers that they no longer exist.</summary>
     public void Forget(Predicate<int> isDeleted, Effects effects)
     {
         foreach (var resource in _failures.Keys.ToArray())

@@ -2,24 +2,33 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>A timer of the watch over one resource.</summary>
-/// <param name="Resource">Its number in this incarnation, which is its index until the configuration changes.</param>
+/// <summary>The base of the timers with which a node monitors one resource.</summary>
+/// <param name="Resource">
+/// The resource's number in this incarnation, which equals its index until the configuration changes.
+/// </param>
 public abstract record WatchAlarm(int Resource) : Alarm;
 
-/// <summary>Time to check the health of a resource; stale once its state has changed.</summary>
+/// <summary>
+/// Fires when a monitor of a resource is due. The generation grows with each change of the resource's state, and a
+/// timer of an earlier generation is ignored.
+/// </summary>
 /// <param name="Monitor">
-/// Zero for the plain monitor; numbers from 1 are the monitors of <see cref="WatchOptions"/>.
+/// Zero for the default monitor; numbers from 1 are the monitors of <see cref="WatchOptions"/>.
 /// </param>
 public sealed record MonitorDue(int Resource, long Generation, int Monitor = 0) : WatchAlarm(Resource);
 
-/// <summary>Time to check whether a resource has sent a heartbeat; stale once its state has changed.</summary>
+/// <summary>
+/// Fires when it is time to check whether a resource has sent a heartbeat. It is ignored if the state has changed.
+/// </summary>
 public sealed record NoReportDue(int Resource, long Generation) : WatchAlarm(Resource);
 
-/// <summary>The <c>start-grace</c> that began in that generation is over.</summary>
+/// <summary>Fires at the end of the <c>start-grace</c> period that began in the given generation.</summary>
 public sealed record StartGraceOver(int Resource, long Generation) : WatchAlarm(Resource);
 
-/// <summary>Sent by the machine: a process, control group, port or file that is watched is gone.</summary>
-/// <param name="Call">The last call of the agent after which it was there.</param>
+/// <summary>
+/// The host reports that a process, control group, port or file that it watches for a resource has disappeared.
+/// </summary>
+/// <param name="Call">The id of the last agent call after which the watched object still existed.</param>
 public sealed record ResourceProcessEnded(string Resource, long Call, string Reason = "its process has ended") : Event;
 
 /// <summary>Reports to observers that a resource has failed, as detected by something other than its agent.</summary>

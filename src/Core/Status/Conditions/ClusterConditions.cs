@@ -29,10 +29,15 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     public NodeSet? Members => KnowsCluster ? Details.View?.Nodes : null;
 
-    public NodeSet? Coordinator =>
-        Details is { IsQuorate: true, View: { } view } ? NodeSet.Of(view.Coordinator)
-        : KnowsCluster ? NodeSet.Empty
-        : null;
+    /// <summary>The coordinator as a set of one node; empty if there is none, and null if that is unknown.</summary>
+    public NodeSet? Coordinator
+    {
+        get
+        {
+            if (Details is { IsQuorate: true, View: { } view }) return NodeSet.Of(view.Coordinator);
+            return KnowsCluster ? NodeSet.Empty : null;
+        }
+    }
 
     /// <summary>
     /// Whether the cluster has nothing left to do. Only the coordinator knows that its plan has no further step.
@@ -42,13 +47,14 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         get
         {
             var instances = snapshot.Status.Resources.SelectMany(each => each.Instances);
-            if (Details.Fencing.Any(each => each.Outcome == FenceLine.Pending)
-                || snapshot.Facts.Members.Any(each => each.IsBusy && Details.IsQuorate)
-                || instances.Any(each => each.State.IsChanging())) return false;
+            if (Details.Fencing.Any(each => each.Outcome == FenceLine.Pending)) return false;
+            if (snapshot.Facts.Members.Any(each => each.IsBusy && Details.IsQuorate)) return false;
+            if (instances.Any(each => each.State.IsChanging())) return false;
             // A member that is fenced from its storage reports its resources as stopped while it still stops them.
             if (snapshot.Findings.Any(each => each.Is(Unfencing.Fenced))) return null;
             if (Details.IsCoordinator) return Details.IsStable;
             if (Details is not { IsQuorate: true, View: { } view }) return null;
+            // A busy coordinator was detected above. If its facts are missing, all resources must be running.
             return FactsOf(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
         }
     }
@@ -90,6 +96,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         _ => KnowsCluster ? false : null,
     };
 
+    /// <summary>Whether the node has access to its storage, from which a storage fence device can cut it off.</summary>
     public bool? HasStorage(NodeId node)
     {
         var summary = SummaryOf(node);
@@ -110,11 +117,18 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public int? LocksOn(NodeId node) =>
         IsQuorate(node) switch { true => Read(LockManager.LocksGauge, node), false => 0, null => null };
 
-    public int? ClientsAwaitedBy(NodeId node) => FactsOf(node) is null ? null : snapshot.AllFindings.Count(
-        each => each.Node == SummaryOf(node).Name
+    /// <summary>Returns the number of clients that the node asks or waits for before it can leave.</summary>
+    public int? ClientsAwaitedBy(NodeId node)
+    {
+        if (FactsOf(node) is null) return null;
+        return snapshot.AllFindings.Count(each => each.Node == SummaryOf(node).Name
             && (each.Is(LeaveWatch.AsksClient) || each.Is(LeaveWatch.AwaitsClient)));
+    }
 
-    /// <param name="gauge">One of <see cref="Gauges"/>.</param>
+    /// <summary>
+    /// Returns the value of one of the <see cref="Gauges"/> on a node, from the snapshot's own node or else from that
+    /// member's report. Returns null if it is unknown.
+    /// </summary>
     public int? Read(Gauge gauge, NodeId node)
     {
         var number = SummaryOf(node).Name == Details.Node ? gauge.In(Details.Components) : null;

@@ -8,10 +8,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 {
-    /// <summary>Every member has reported, each resource runs, and no instance has failed or is changing.</summary>
-    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && All.All(
-        one => one.RunsOn.Any()
-            && one.Instances.All(each => each.State.IsRunning() || each.State == ResourceState.Stopped));
+    /// <summary>
+    /// Whether every member has reported, each resource runs, and no instance has failed or is changing.
+    /// </summary>
+    public bool AreAllRunning => Nodes.All(node => node.HasReported == node.IsMember) && All.All(IsRunningCleanly);
 
     private IReadOnlyList<NodeSummary> Nodes => snapshot.Status.Nodes;
 
@@ -32,21 +32,25 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         return resources.All(each => ActiveOn([each]).Exact is not null) ? true : null;
     }
 
-    /// <param name="resources">Null for all.</param>
+    /// <summary>Counts how many of the resources, or of all resources for null, are active on the node.</summary>
     public CountBounds CountActiveOn(NodeId node, int[]? resources)
     {
         var summary = Nodes.FirstOrDefault(each => each.Number == node.Index);
-        bool?[] answers = [.. (resources?.Select(each => All[each]) ?? All).Select(one => IsActive(one, summary))];
+        var selected = resources?.Select(each => All[each]) ?? All;
+        bool?[] answers = [.. selected.Select(one => IsActive(one, summary))];
         return new(answers.Count(each => each == true), answers.Count(each => each != false));
     }
 
-    /// <summary>Sums the fail counts on the members. A node's count leaves with the node.</summary>
+    /// <summary>Sums the fail counts on the members. The count of a node that has left is not included.</summary>
     public CountBounds FailCount(int[] resources)
     {
         var reported = resources.Sum(each => All[each].Instances.Sum(one => one.FailCount));
         var isComplete = Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
         return isComplete ? CountBounds.Of(reported) : CountBounds.AtLeast(reported);
     }
+
+    private static bool IsRunningCleanly(ResourceSummary resource) => resource.RunsOn.Any()
+        && resource.Instances.All(each => each.State.IsRunning() || each.State == ResourceState.Stopped);
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node)
     {
@@ -58,7 +62,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
     {
-        // Release 0.1.0 names neither agents nor clones.
+        // Only a promotable clone can be promoted. A status of release 0.1.0 names neither agents nor clones, so an
+        // empty agent leaves that open.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (InstanceOf(resource, node) is { } instance)
         {

@@ -16,22 +16,27 @@ internal static class Consequences
 {
     private const int MaxNamed = 5;
 
-    /// <param name="heldOn">Describes what the clients on the given nodes hold, such as locks and leads.</param>
+    /// <summary>
+    /// Lists the consequences of a command. <paramref name="heldOn"/> describes what the clients on the given nodes
+    /// hold, such as locks and leads.
+    /// </summary>
     public static IEnumerable<Consequence> Of(DryRun run, Func<NodeSet, IEnumerable<string>> heldOn)
     {
         var cluster = run.Before.Configuration;
         var after = run.After;
-        if (!run.KeepsQuorum && !(after.Members | run.Restarted | run.Fenced).IsEmpty)
-            yield return OfLostQuorum(cluster);
+        var stopsAllNodes = (after.Members | run.Restarted | run.Fenced).IsEmpty;
+        if (!run.KeepsQuorum && !stopsAllNodes) yield return OfLostQuorum(cluster);
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
         var unableToLeave = (after.Leaving | (after.Locked - run.Before.Locked)) & after.Members;
         if (!unableToLeave.IsEmpty) yield return OfKept(unableToLeave, cluster);
         foreach (var each in OfDetachedDlm(run)) yield return each;
+
         var down = Lost(run, (table, index) => table.RunningOn(index));
         var demoted = Lost(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(down).ToList();
         if (down.Count > 0) yield return new(Consequence.Outage, $"run {List(down)} on no node", IsHarmful: true);
         if (demoted.Count > 0)
             yield return new(Consequence.Outage, $"have no primary of {List(demoted)}", IsHarmful: true);
+
         var held = LeasedTickets(run);
         var unused = from each in TicketBinding.Of(cluster)
             where down.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
@@ -44,6 +49,7 @@ internal static class Consequences
                 Consequence.Site,
                 $"lack a resource of the ticket {idleTickets}, and may hand that over",
                 IsHarmful: true);
+
         var gone = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
         if (!gone.IsEmpty) yield return OfClients(gone, cluster, heldOn(gone));
     }
@@ -55,7 +61,8 @@ internal static class Consequences
     public static IEnumerable<Consequence> OfClusterStop(DryRun run)
     {
         var cluster = run.Before.Configuration;
-        if (run.Stuck.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList() is [_, ..] stuck)
+        var stuck = run.Stuck.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList();
+        if (stuck.Count > 0)
         {
             yield return new(
                 Consequence.Node,
@@ -80,6 +87,7 @@ internal static class Consequences
         return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", IsHarmful: true);
     }
 
+    /// <summary>Lists the consequences of a configuration change that disarms fencing, or arms it again.</summary>
     public static IEnumerable<Consequence> OfArming(ClusterConfiguration now, ClusterConfiguration next)
     {
         var disarms = next.Properties.IsFencingDisarmed;
@@ -138,9 +146,9 @@ internal static class Consequences
 
     /// <summary>
     /// Adds to a preview what granting or revoking a ticket means for other sites. The arbiters apply the command to
-    /// whichever site holds the ticket, even if this cluster has no quorum.
+    /// whichever site holds the ticket, even if this cluster has no quorum. <paramref name="site"/> is the name of this
+    /// cluster.
     /// </summary>
-    /// <param name="site">The name of this cluster.</param>
     public static Previewed AtOtherSites(Previewed here, TicketStatus known, bool isGrant, string site)
     {
         var (ticket, state, holder, _) = known;
@@ -179,6 +187,7 @@ internal static class Consequences
            from member in @group.Members.Take(run.After.EnabledMembersOf(@group))
            let before = nodesOf(run.Before.Table, member.Index)
            where !before.IsEmpty && nodesOf(run.After.Table, member.Index).IsEmpty
+           // A resource on a node that detaches keeps running, unless the dry run has an action for it.
            where !before.Overlaps(run.Detached) || run.Actions.Exists(each => each.Resource == member.Index)
            select member.Id,
     ];
@@ -205,6 +214,7 @@ internal static class Consequences
 
     private static string Names(NodeSet nodes, ClusterConfiguration cluster) => List(nodes.Select(cluster.NameOf));
 
+    /// <summary>Joins the first few names with commas, and counts the rest. Empty if there are none.</summary>
     private static string List(IEnumerable<string> names)
     {
         var all = names.ToList();

@@ -13,14 +13,21 @@ namespace Ocf.Resources;
 internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
 {
     /// <summary>The line for the audit log; null for a request that is not audited, such as a dry run.</summary>
-    internal override string? Audited => IsDryRun || Order.IsCheckOnly || Order.Reported != 0 ? null
-        : $"database {Order.Goal?.Word ?? "cancel"} {string.Concat(Order.Resource.Where(it => !char.IsControl(it)))}"
-        + Order.Goal switch
+    internal override string? Audited
+    {
+        get
         {
-            { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.Moment()}",
-            { Place: { } place } => $" {place.Version}",
-            _ => "",
-        };
+            if (IsDryRun || Order.IsCheckOnly || Order.Reported != 0) return null;
+            var printableName = string.Concat(Order.Resource.Where(it => !char.IsControl(it)));
+            var detail = Order.Goal switch
+            {
+                { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.Moment()}",
+                { Place: { } place } => $" {place.Version}",
+                _ => "",
+            };
+            return $"database {Order.Goal?.Word ?? "cancel"} {printableName}" + detail;
+        }
+    }
 
     /// <summary>
     /// Returns the command to commit, or null if there is none. It is conditional on the revision of the database's
@@ -34,6 +41,7 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
         return new ProgramCommand(command, Call, Timeout);
     }
 
+    /// <summary>Answers a request that commits nothing, with a refusal or with its consequences.</summary>
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (ResourceIn(cluster) is null)
@@ -55,6 +63,7 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     private (OrderVerdict? Verdict, ulong Revision) Judge(ClusterConfiguration cluster)
     {
         if (Now is not { } now || ResourceIn(cluster) is not { } resource) return (null, 0);
+        // A goal with a target needs a later protocol level than other procedures.
         var level = Order.Goal?.Target is null ? FeatureLevel.DatabaseProcedures : FeatureLevel.VerifiedRestores;
         if ((Manager as IPlanningManager)?.View.Current?.Level < level)
             return (OrderVerdict.Refused(OperatorCommands.TooNew), 0);

@@ -133,7 +133,8 @@ internal sealed class BetterPlacement
                 if (!own.Contains(nodes))
                 {
                     var memberIndex = member.Index == first ? -1 : member.Index;
-                    bans.Add(new Wish(group.Index, memberIndex, nodes - own, Score.MinusInfinity, Role.Unknown, reason));
+                    var banned = nodes - own;
+                    bans.Add(new Wish(group.Index, memberIndex, banned, Score.MinusInfinity, Role.Unknown, reason));
                 }
 
                 nodes &= own;

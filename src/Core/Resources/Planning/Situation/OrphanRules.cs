@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 internal static class OrphanRules
 {
     /// <summary>
-    /// Returns the configured roles that were ordered after an orphan. They stop first, and start again once it is gone.
+    /// Returns the configured roles that were ordered after an orphan. They stop first, and restart once it is gone.
     /// </summary>
     public static IEnumerable<ResourceRole> UsersToEnd(in Situation situation, NodeSet toFence) =>
         situation.Orphans.Count == 0 ? [] : UsersOf(FindEnding(situation, toFence), situation);

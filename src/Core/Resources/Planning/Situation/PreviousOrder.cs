@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfiguration present)
 {
-    /// <summary>Returns the order for a further change, which still is that of the last settled configuration.</summary>
+    /// <summary>Carries the order of the last settled configuration over to a further change.</summary>
     public PreviousOrder Until(ClusterConfiguration next) => new(previous, next);
 
     /// <summary>Removes the stops and demotions whose previous dependents are still stopping.</summary>

@@ -231,8 +231,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     }
 
     /// <summary>
-    /// Returns the nodes of a resource in the group that runs on more than one node. Empty if there is no such resource,
-    /// and always for a clone.
+    /// Returns the nodes of a resource in the group that runs on more than one node. Empty if there is no such
+    /// resource, and always for a clone.
     /// </summary>
     public NodeSet RunsTwiceOn(ResourceGroup group)
     {
