@@ -9,13 +9,16 @@ namespace Ocf.Resources;
 /// otherwise happen at some later cleanup or reboot, when no operator expects the interruption.
 /// </summary>
 /// <remarks>
-/// An open move is marked in the operator state, so this depends neither on the client nor on one coordinator.
+/// A move is "open" from its acceptance until it is kept or withdrawn. It is marked in the operator state, so its
+/// outcome depends neither on the client nor on one coordinator. A "permit" is the entry in a database's record that
+/// lets a node be promoted by force, although writes may be lost.
 /// </remarks>
 internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, Coordinator coordinator)
 {
     /// <summary>The limit on pending queries. Further ones are dropped, and their senders repeat them.</summary>
     private const int MaxAsked = 1000;
 
+    // The members' queries for the outcome of a move that have not been answered yet.
     private readonly List<(NodeId From, MoveOutcomeWanted Move)> _asked = [];
 
     // The switchovers whose candidate this node has seen in the state Promoting.
@@ -25,7 +28,8 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
     private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _replaced = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Checks a move. Returns null if it is to be tried, "" if it is already in effect, and otherwise why it fails.
+    /// Checks a new move. Returns null if it is to be tried, "" if it is already in effect, and otherwise why it is
+    /// refused. For a forced promotion that is to be tried, it also writes the permit.
     /// </summary>
     public string? Admit(OperatorRequest move, Effects effects)
     {
@@ -55,7 +59,8 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         if (decides && decisions.HasOpenMoves) WithdrawDeclined(effects);
         else _attempted.Clear();
         if (decides) RevokePermits(effects);
-        if (!(decisions.HasOpenMoves || _asked.Count > 0) || !coordinator.IsStable) return;
+        var hasWork = decisions.HasOpenMoves || _asked.Count > 0;
+        if (!hasWork || !coordinator.IsStable) return;
         if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
         var now = coordinator.Observe(coordinator.Reports);
         if (decisions.HasOpenMoves)
@@ -88,8 +93,8 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         _attempted.RemoveAll(each => decisions.State.WordOn(each.Group) != each);
         foreach (var word in decisions.State.Overrides)
         {
-            if (word is not { IsSwitchover: true, Moving: { } node } || !view.Members.Contains(node)
-                || DatabaseOf(word.Group) is not { } database) continue;
+            if (word is not { IsSwitchover: true, Moving: { } node } || !view.Members.Contains(node)) continue;
+            if (DatabaseOf(word.Group) is not { } database) continue;
             var state = coordinator.Reports.Table[node, database.Index].State;
             if (state == ResourceState.Promoting && !_attempted.Contains(word)) _attempted.Add(word);
             // A candidate that was promoting and is merely started again has declined.
@@ -117,8 +122,10 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         {
             if (all[i] is not { Record.Forced: { } node } state) continue;
             var id = view.Configuration.Resources[i].Id;
-            var word = decisions.State.WordOn(view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id);
-            if ((word.IsSwitchover && word.Moving == node) || IsBeingReplaced(id, state)) continue;
+            var groupId = view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id;
+            var word = decisions.State.WordOn(groupId);
+            var isSwitchoverOpen = word.IsSwitchover && word.Moving == node;
+            if (isSwitchoverOpen || IsBeingReplaced(id, state)) continue;
             Permit(id, state, node: null, effects);
         }
     }
@@ -154,7 +161,8 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
     private string FailureOf(MoveOutcomeWanted move, Situation now)
     {
         var word = decisions.State.WordOn(move.Group);
-        if (move.IsAway ? word.Banned.Contains(move.Node) : word.Preferred == move.Node) return "";
+        var isInForce = move.IsAway ? word.Banned.Contains(move.Node) : word.Preferred == move.Node;
+        if (isInForce) return "";
         return MoveCheck.WhyNotMoved(now, move.Group, move.Node, move.IsAway) is { } why
             ? $"the move has failed, and is withdrawn: {why}"
             : "";

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Collects the manager's findings about other nodes, and about deleted resources that still run.</summary>
+/// <summary>
+/// Collects the manager's findings (the warnings of the status) about other nodes, and about orphans: deleted resources
+/// that still run.
+/// </summary>
 internal static class PeerFindings
 {
     private const int MaxOrphans = 10;
@@ -31,6 +34,7 @@ internal static class PeerFindings
         ManagerView view, Coordinator coordinator, OperatorState decisions, ClusterOverview overview)
     {
         var cluster = view.Configuration;
+        // Orphans whose stop has failed come first, so that the limit does not hide them.
         var orphans = overview.Reports.Orphans.All.OrderBy(orphan => !orphan.HasFailedToStop).Take(MaxOrphans);
         return
         [
@@ -46,7 +50,10 @@ internal static class PeerFindings
             nodes.Select(node => kind.About(cluster.NameOf(node)));
     }
 
-    /// <summary>Returns the other members whose instances count as running only because no device answers.</summary>
+    /// <summary>
+    /// Returns the other members that run resources, but cannot tell whether they have been fenced from their storage,
+    /// because no fence device answers.
+    /// </summary>
     private static NodeSet FindUnsureOfStorage(ManagerView view, ClusterOverview overview)
     {
         var cluster = view.Configuration;

@@ -25,9 +25,13 @@ internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecision
         if (now.Currency == StateCurrency.Disputed) return;
         var groups = now.Configuration.Groups;
         foreach (var question in _open.Where(each => now.Members.Contains(each.Node)))
-            effects.Raise(question.IsDraining && groups.Any(each => IsMoving(each, question.Node, now))
+        {
+            var isStillDraining = question.IsDraining && groups.Any(each => IsMoving(each, question.Node, now));
+            effects.Raise(isStillDraining
                 ? new RemovalForeseen(question, LeaveObstacle.StillDraining, Lost: [])
                 : Foresee(question, now));
+        }
+
         _open.Clear();
     }
 
@@ -46,11 +50,12 @@ internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecision
     /// </summary>
     private RemovalForeseen Foresee(RemovalConsidered question, in Situation now)
     {
-        var leave = DryRun.OfCommand(now, decisions.State, OperatorAction.Leave, question.Node, [""]);
-        var obstacle = leave.Detached.Contains(question.Node) ? LeaveObstacle.Unmanaged
-            : !leave.KeepsQuorum ? LeaveObstacle.Quorum
-            : leave.After.Members.Contains(question.Node) ? LeaveObstacle.FailedStop
-            : LeaveObstacle.None;
+        var leave = DryRun.OfCommand(now, decisions.State, OperatorAction.Leave, question.Node, subjects: [""]);
+        var obstacle = LeaveObstacle.None;
+        if (leave.Detached.Contains(question.Node)) obstacle = LeaveObstacle.Unmanaged;
+        else if (!leave.KeepsQuorum) obstacle = LeaveObstacle.Quorum;
+        else if (leave.After.Members.Contains(question.Node)) obstacle = LeaveObstacle.FailedStop;
+
         var stay = DryRun.Of(Foresight.Under(decisions.State, now));
         var lost = now.Configuration.Resources.Where(each =>
             leave.After.Table.RunningOn(each.Index).IsEmpty && !stay.After.Table.RunningOn(each.Index).IsEmpty);

@@ -4,9 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Answers <see cref="GetSurvival"/> from a copy of the coordinator's survey, so that all members agree. The copy is
-/// revalidated with the coordinator after each request arrives. Only one query is in flight at a time, however many
-/// clients wait.
+/// Answers a client's <see cref="GetSurvival"/> request (would the services survive the failure of each node?) from a
+/// copy of the coordinator's <see cref="SurvivalSurvey"/>, so that all members agree. The copy is revalidated with the
+/// coordinator after each request arrives. Only one query is in flight at a time, however many clients wait.
 /// </summary>
 internal sealed class SurvivalCalls(ManagerView view)
 {
@@ -17,7 +17,7 @@ internal sealed class SurvivalCalls(ManagerView view)
     private static readonly TimeSpan MinPollInterval = TimeSpan.FromMilliseconds(5);
 
     // The unanswered requests, each with the number of the last query sent before it arrived, and with its deadline.
-    private readonly Queue<(ClientCall Call, long AskedBefore, Instant Due)> _waiting = new();
+    private readonly Queue<(ClientCall Call, long PrecedingQuery, Instant Deadline)> _waiting = new();
 
     // The copy of the survey. Each report from the coordinator adds at most one node's result.
     private readonly List<NodeSurvival> _results = [];
@@ -35,10 +35,12 @@ internal sealed class SurvivalCalls(ManagerView view)
         _ => null,
     };
 
+    /// <summary>Whether the copy has a result for every member, or the coordinator has said why it has none.</summary>
     private bool IsComplete => _last.WhyUnknown != "" || _results.Count == view.Members.Count;
 
     public void Step(in Input input, Effects effects)
     {
+        // A copy from an earlier view is worthless.
         if (_last.View != view.Id)
         {
             _last = new(view.Id, Number: 0, Survey: 0, WhyUnknown: "", Next: null);
@@ -79,6 +81,7 @@ internal sealed class SurvivalCalls(ManagerView view)
         if (report.Survey != _last.Survey || report.WhyUnknown != "") _results.Clear();
         if (report.Next is { } next) _results.Add(next);
         _last = report;
+        // Query again at once after progress. Otherwise give the coordinator time to compute the next result.
         if (report.Next is not null || IsComplete) _busyUntil = null;
         else effects.After(MinPollInterval + SurvivalSurvey.PauseIn(view.Configuration), new SurvivalPollDue(_asked));
     }
@@ -89,21 +92,25 @@ internal sealed class SurvivalCalls(ManagerView view)
         {
             var next = _waiting.Dequeue();
             // The copy is valid for a request only if the coordinator has answered a query sent after that request.
-            var isConfirmed = _last.Number > next.AskedBefore;
+            var isConfirmed = _last.Number > next.PrecedingQuery;
             if (WhyNoSurvey is { } why) Answer(next.Call, known: 0, why, effects);
             else if (isConfirmed && IsComplete) Answer(next.Call, _results.Count, _last.WhyUnknown, effects);
-            else if (now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
+            else if (now < next.Deadline && left <= MaxWaiting) _waiting.Enqueue(next);
             else if (isConfirmed) Answer(next.Call, _results.Count, "it is still being computed; ask again", effects);
             else Answer(next.Call, known: 0, "the coordinator has not answered in time", effects);
         }
     }
 
+    /// <summary>
+    /// Sends one answer for each member. The members after the first <paramref name="known"/> are reported as unknown.
+    /// </summary>
     private void Answer(ClientCall call, int known, string whyNoMore, Effects effects)
     {
         var names = (view.Members + view.Self).Select(view.Configuration.NameOf);
         for (var i = 0; i < names.Length; i++)
-            effects.Answer(
-                call, new SurvivalTold(i < known ? _results[i] : NodeSurvival.Unknown(names[i], whyNoMore)),
-                isLast: i == names.Length - 1);
+        {
+            var result = i < known ? _results[i] : NodeSurvival.Unknown(names[i], whyNoMore);
+            effects.Answer(call, new SurvivalTold(result), isLast: i == names.Length - 1);
+        }
     }
 }

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The coordinator's forecast of the failure of each node (paper 4.6). It begins on request, takes one plan per step
-/// with a pause after each, and is valid until one of its inputs changes.
+/// Predicts on the coordinator, for each member, whether the services would survive its failure (paper 4.6). A survey
+/// begins on request. It computes one plan per step, with a pause after each, and is valid until an input changes.
 /// </summary>
 internal sealed class SurvivalSurvey(
     ManagerView view, Coordinator coordinator, OperatorDecisions decisions, Readiness readiness)
@@ -39,12 +39,14 @@ internal sealed class SurvivalSurvey(
     public static TimeSpan PauseIn(ClusterConfiguration cluster) =>
         new(PauseTicks * cluster.AllNodes.Count * (cluster.Resources.Count + 1));
 
+    /// <summary>Answers a member's query with at most one result, and starts a survey if there is none.</summary>
     public void OnWanted(Instant now, NodeId from, SurvivalWanted wanted, Effects effects)
     {
         DropOutdated();
-        var why = !view.IsReportFor(from, wanted.View) ? "the membership is changing"
-            : Present is null ? WhyNotAtRest()
-            : "";
+        var why = "";
+        if (!view.IsReportFor(from, wanted.View)) why = "the membership is changing";
+        else if (Present is null) why = WhyNotAtRest();
+
         if (why == "" && _inputs is null && readiness.TryGather(now, effects))
         {
             _inputs = Present;
@@ -53,7 +55,8 @@ internal sealed class SurvivalSurvey(
         }
 
         // Send the first result that the asker lacks. If its copy is of another survey, it lacks all.
-        var next = why == "" ? _results.ElementAtOrDefault(wanted.Survey == _number ? wanted.Known : 0) : null;
+        var firstMissing = wanted.Survey == _number ? wanted.Known : 0;
+        var next = why == "" ? _results.ElementAtOrDefault(firstMissing) : null;
         effects.Send(from, new SurvivalReport(wanted.View, wanted.Number, _number, why, next));
     }
 
@@ -93,14 +96,16 @@ internal sealed class SurvivalSurvey(
     {
         var cluster = view.Configuration;
         var plan = coordinator.Plan;
-        if ((plan.Fence | (plan.NotKnownOff - plan.Spared)) is { IsEmpty: false } lost)
+        var lost = plan.Fence | (plan.NotKnownOff - plan.Spared);
+        if (!lost.IsEmpty)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
-        return Array.FindIndex(plan.Obstacles, each => each.IsPassing) is >= 0 and var group
+        var group = Array.FindIndex(plan.Obstacles, each => each.IsPassing);
+        return group >= 0
             ? $"{cluster.Groups[group].Id} is not at rest: {plan.Obstacles[group].Describe(cluster)}"
             : "the cluster is changing";
     }
 
-    /// <summary>The inputs on which a survey depends.</summary>
+    /// <summary>The inputs on which a survey depends. They are only compared, to detect a change.</summary>
     /// <param name="Schedule">Represents the scheduler input from which it was computed.</param>
     private sealed record Inputs(
         ViewId View, QuorumForecast Quorum, ClusterSchedule Schedule, OperatorState Decisions,

@@ -4,8 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Reports to the component that keeps the arbitrated tickets how well this site could serve each of them, and when the
-/// site shuts down.
+/// Evaluates on the coordinator how well this site could serve each arbitrated ticket (a "survey"), and reports that to
+/// the component that leases the tickets. It also has that component release the tickets before the site shuts down.
 /// </summary>
 internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
 {
@@ -14,6 +14,9 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     /// planner would try forever.
     /// </summary>
     private const int AttemptsPerMember = 3;
+
+    /// <summary>The delay before a survey. One millisecond is added for each resource.</summary>
+    private const int BaseDelayMilliseconds = 250;
 
     // By ticket: the sum of its fail counts, and how often that has grown since its resources last ran.
     private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
@@ -33,7 +36,8 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
         if (_raised is null || !view.IsCoordinator) Report(uses: [], effects);
         if (_isArmed || !view.IsCoordinator) return;
         _isArmed = true;
-        effects.After(TimeSpan.FromMilliseconds(250 + view.Configuration.Resources.Count), new TicketSurveyDue());
+        var delay = TimeSpan.FromMilliseconds(BaseDelayMilliseconds + view.Configuration.Resources.Count);
+        effects.After(delay, new TicketSurveyDue());
     }
 
     public void OnDue(Effects effects)
@@ -44,8 +48,8 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     }
 
     /// <summary>
-    /// Whether members may leave whose departure ends the quorum. If not, starts releasing the tickets first, which
-    /// only a quorum can do.
+    /// Called before a leave that would end the quorum. Returns true if no ticket remains to be released. Otherwise it
+    /// starts releasing the tickets, which only a quorum can do, and the leave must wait.
     /// </summary>
     public bool TryClose(Effects effects)
     {
@@ -70,7 +74,8 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
         var outlook = OutlookOf(ticket);
         var sum = outlook.Failures;
         var before = _failures.GetValueOrDefault(ticket);
-        var attempts = sum == 0 ? 0 : before.Attempts + (sum > before.Sum ? 1 : 0);
+        var newAttempts = sum > before.Sum ? 1 : 0;
+        var attempts = sum == 0 ? 0 : before.Attempts + newAttempts;
         var use = outlook.Judge(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
         _failures[ticket] = (sum, use.IsServing ? 0 : attempts);
         return use;
@@ -84,4 +89,5 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     }
 }
 
+/// <summary>The timer for the next run of the <see cref="TicketSurvey"/>.</summary>
 internal sealed record TicketSurveyDue : Alarm;

@@ -15,7 +15,10 @@ public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOn
     internal DryRun? Run { get; init; }
 }
 
-/// <summary>A dry run of a configuration change, as <see cref="Foresight"/> is for an operator's command.</summary>
+/// <summary>
+/// Predicts the actions that a configuration change would cause, as <see cref="DryRun"/> does for an operator's
+/// command. It first simulates the stops under the current configuration, then the rest under the next one.
+/// </summary>
 /// <param name="now">The situation under the current configuration.</param>
 /// <param name="changed">All attributes that agents and operators have set for nodes and tickets.</param>
 /// <param name="date">In seconds since 1970.</param>
@@ -40,8 +43,8 @@ internal sealed class ConfigurationForesight(
         });
         var settled = before.After.Table;
         var userStops = StopUsersOfDeleted(before.After);
-        var after = DryRun.Of(
-            Describe(Carry(settled, toStop)) with { Orphans = before.After.Orphans }, KeepsQuorum());
+        var nextSituation = Describe(Carry(settled, toStop)) with { Orphans = before.After.Orphans };
+        var after = DryRun.Of(nextSituation, KeepsQuorum());
         PlannedAction[] stops = [.. before.Actions, .. userStops, .. StopsOfDeleted(settled)];
         return new ForeseenChange(stops, after.Actions) { Run = after };
 
@@ -75,7 +78,9 @@ internal sealed class ConfigurationForesight(
             .Where(user => next.FindResource(_present.Resources[user.Resource].Id) >= 0).ToList();
         if (users.Count == 0) return [];
         foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
-            foreach (var node in isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource))
+        {
+            var hosts = isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource);
+            foreach (var node in hosts)
             {
                 // Simulate a failure, because nothing else makes the planner demote a resource without stopping it.
                 var status = table[node, resource];
@@ -83,6 +88,7 @@ internal sealed class ConfigurationForesight(
                     ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
                     : status with { Demands = OnFail.Restart });
             }
+        }
 
         var ends = DryRun.Of(settled with { Table = table }).Actions
             .FindAll(step => step.Action is AgentAction.Stop or AgentAction.Demote);
@@ -91,15 +97,18 @@ internal sealed class ConfigurationForesight(
         return ends;
     }
 
-    private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled) =>
-        from resource in Deleted
-        orderby Dependencies.Of(resource, _present).Dependents.Count
-        let nodes = ManagedOn(resource)
-        from step in (nodes & settled.In(resource.Index, ResourceState.Promoted))
-            .Select(node => new PlannedAction(resource.Index, node, AgentAction.Demote))
-            .Concat((nodes - settled.In(resource.Index, ResourceState.Stopped))
-                .Select(node => new PlannedAction(resource.Index, node, AgentAction.Stop)))
-        select step;
+    /// <summary>Returns the demotions and stops of the deleted resources, those with fewer dependents first.</summary>
+    private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled)
+    {
+        foreach (var resource in Deleted.OrderBy(each => Dependencies.Of(each, _present).Dependents.Count))
+        {
+            var nodes = ManagedOn(resource);
+            foreach (var node in nodes & settled.In(resource.Index, ResourceState.Promoted))
+                yield return new PlannedAction(resource.Index, node, AgentAction.Demote);
+            foreach (var node in nodes - settled.In(resource.Index, ResourceState.Stopped))
+                yield return new PlannedAction(resource.Index, node, AgentAction.Stop);
+        }
+    }
 
     /// <summary>
     /// Returns the resource's index in the current configuration; negative if it is new. A renamed resource is assumed
@@ -108,10 +117,13 @@ internal sealed class ConfigurationForesight(
     private int PreviousIndexOf(Resource resource) => _present.FindResource(
         Renames.Restart(resource) ? resource.Id : _renamed[resource.Id].FirstOrDefault(resource.Id));
 
-    private NodeSet ManagedOn(Resource resource) =>
-        now.IsManaged[SchedulerModel.Of(_present).GroupOf(resource.Index).Index] && !next.Properties.MaintenanceMode
-            ? now.Members - now.Maintenance
-            : NodeSet.Empty;
+    /// <summary>Returns the members on which the cluster may stop the resource for this change.</summary>
+    private NodeSet ManagedOn(Resource resource)
+    {
+        var groupIndex = SchedulerModel.Of(_present).GroupOf(resource.Index).Index;
+        var isManaged = now.IsManaged[groupIndex] && !next.Properties.MaintenanceMode;
+        return isManaged ? now.Members - now.Maintenance : NodeSet.Empty;
+    }
 
     /// <summary>
     /// Converts the resource table to the indexes of the next configuration. New resources run nowhere.
@@ -122,11 +134,14 @@ internal sealed class ConfigurationForesight(
         var table = new ResourceTable(next);
         foreach (var node in now.Members & next.AllNodes)
             foreach (var resource in next.Resources)
-                table.Set(
-                    node, resource.Index,
-                    PreviousIndexOf(resource) is >= 0 and var known
-                        ? Redefine(settled[node, known], node, _present.Resources[known], resource)
-                        : ResourceStatus.Unknown with { State = ResourceState.Stopped });
+            {
+                var known = PreviousIndexOf(resource);
+                var converted = known >= 0
+                    ? Redefine(settled[node, known], node, _present.Resources[known], resource)
+                    : ResourceStatus.Unknown with { State = ResourceState.Stopped };
+                table.Set(node, resource.Index, converted);
+            }
+
         return table;
 
         ResourceStatus Redefine(ResourceStatus status, NodeId node, Resource previous, Resource resource)
@@ -138,23 +153,19 @@ internal sealed class ConfigurationForesight(
         }
     }
 
+    /// <summary>Builds the situation that the planner would see once the next configuration is in force.</summary>
     private Situation Describe(ResourceTable table)
     {
         var known = new PlacementAttributes(next);
         // A renamed resource inherits the promotion scores that were set under its previous id.
-        known.Apply(changed with
-        {
-            Changes =
-            [
-                .. changed.Changes,
-                .. from renamed in _renamed
-                from node in next.Names
-                from names in PromotionScores.NamesOf(node, renamed.First())
-                    .Zip(PromotionScores.NamesOf(node, renamed.Key))
-                join each in changed.Changes on names.First equals each.Name
-                select each with { Name = names.Second },
-            ],
-        });
+        var inheritedScores =
+            from renamed in _renamed
+            from node in next.Names
+            from names in PromotionScores.NamesOf(node, renamed.First())
+                .Zip(PromotionScores.NamesOf(node, renamed.Key))
+            join attribute in changed.Changes on names.First equals attribute.Name
+            select attribute with { Name = names.Second };
+        known.Apply(changed with { Changes = [.. changed.Changes, .. inheritedScores] });
         var followed = Regrouping.Pass(decisions, Regrouping.HeirsBetween(_present, next));
         var added = next.AllNodes - _present.AllNodes;
         Invariant.That(!added.Overlaps(now.Members));
@@ -163,7 +174,7 @@ internal sealed class ConfigurationForesight(
             Members = now.Members & next.AllNodes,
             Reported = now.Reported & next.AllNodes,
             // A node that is new runs nothing yet.
-            KnownOff = now.KnownOff & next.AllNodes | added,
+            KnownOff = (now.KnownOff & next.AllNodes) | added,
             Condemned = now.Condemned & next.AllNodes,
             Leaving = now.Leaving & next.AllNodes,
             Pending = new PendingAction?[next.Resources.Count * next.Nodes.Count],
@@ -184,9 +195,11 @@ internal sealed class ConfigurationForesight(
     private NodeId? LastTargetOf(ResourceGroup group) =>
         _present.FindGroup(group.Id) is >= 0 and var known ? now.LastTargets[known] : null;
 
+    /// <summary>Returns the nodes on which a resource of the next configuration may be running.</summary>
     private NodeSet MayRun(Resource resource)
     {
-        if (PreviousIndexOf(resource) is not (>= 0 and var known)) return NodeSet.Empty;
+        var known = PreviousIndexOf(resource);
+        if (known < 0) return NodeSet.Empty;
         Invariant.That(now.MayRun is null || now.MayRun.Count > known);
         return now.MayRun is { } all ? all[known] : now.Configuration.AllNodes;
     }

@@ -23,6 +23,8 @@ internal sealed partial record DatabaseOrder(
 
 /// <summary>The result of checking a <see cref="DatabaseOrder"/>.</summary>
 /// <param name="Next">The record that begins or cancels the procedure; null if there is nothing to commit.</param>
+/// <param name="Consequences">What the command would do, for the operator to read.</param>
+/// <param name="Refusal">Why the command is refused; empty if it is accepted.</param>
 internal sealed record OrderVerdict(DatabaseRecord? Next, IReadOnlyList<Consequence> Consequences, string Refusal = "")
 {
     public static OrderVerdict Refused(string why) => new(Next: null, Consequences: [], why);
@@ -30,11 +32,12 @@ internal sealed record OrderVerdict(DatabaseRecord? Next, IReadOnlyList<Conseque
 
 /// <summary>
 /// Decides whether a database procedure may begin, and lists what it would do. The safety of writes does not depend on
-/// this check, since the keepers decide each step from the database's record.
+/// this check, since the database's agent on each node decides each step from the replicated database record.
 /// </summary>
 internal sealed class DatabaseOrderCheck(
     Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
 {
+    /// <summary>The topic of a <see cref="Consequence"/> that concerns the loss of data.</summary>
     private const string Data = "data";
     private const int MaxStandbysListed = 8;
     private const int MaxParameterLength = 180;
@@ -89,6 +92,7 @@ internal sealed class DatabaseOrderCheck(
         && asked.Time == open.Time && asked.Target == open.Target
         && (asked.Place is not { } place || Over(place, open.Place) == open.Place);
 
+    /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
     private static ServerPlace Over(ServerPlace given, ServerPlace? other) => new(
         given.Version, Or(given.Programs, other?.Programs), Or(given.Data, other?.Data),
         Or(given.Config, other?.Config), Or(given.Wal, other?.Wal));
@@ -102,6 +106,7 @@ internal sealed class DatabaseOrderCheck(
 
     private static Consequence Step(string text) => new(Consequence.Node, text, IsHarmful: false);
 
+    /// <summary>Returns why no procedure can begin at present: maintenance, or an outdated agent. Else null.</summary>
     private string? WhyNotNow(DatabaseGoal goal)
     {
         var group = now.Configuration.FindGroupWith(copies.Id);
@@ -145,13 +150,18 @@ internal sealed class DatabaseOrderCheck(
             [Step($"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
     }
 
-    private OrderVerdict NoteReported() =>
-        Record.Restored is { Procedure.Watch: not CommandWatch.None } restored
-            && restored.Procedure.Id == order.Reported
-            ? new(
-                Record with { Restored = restored with { Procedure = restored.Procedure with { Watch = default } } },
-                Consequences: [])
-            : new(Next: null, Consequences: []);
+    /// <summary>
+    /// Records that a client has reported the outcome of the last restore, so that the same command is no longer
+    /// mistaken for a repetition.
+    /// </summary>
+    private OrderVerdict NoteReported()
+    {
+        if (Record.Restored is not { Procedure.Watch: not CommandWatch.None } restored
+            || restored.Procedure.Id != order.Reported)
+            return new(Next: null, Consequences: []);
+        var unwatched = restored.Procedure with { Watch = default };
+        return new(Record with { Restored = restored with { Procedure = unwatched } }, Consequences: []);
+    }
 
     private OrderVerdict Cancel()
     {
@@ -220,9 +230,10 @@ internal sealed class DatabaseOrderCheck(
             return OrderVerdict.Refused(
                 $"the copy on {Names(away)} may have commits that the archive and the other copies lack; bring it "
                 + "back, or accept their loss by restoring to the present time");
-        var loss = goal.TakesAllWal ? "replace the present data by the newest backup and all WAL since"
-            : isTime ? $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago"
-            : $"lose all commits after {goal.Moment()}";
+        string loss;
+        if (goal.TakesAllWal) loss = "replace the present data by the newest backup and all WAL since";
+        else if (isTime) loss = $"lose all commits after {goal.Moment()}, which is {Span(order.Date - goal.Time)} ago";
+        else loss = $"lose all commits after {goal.Moment()}";
         return BeginRestore(goal, Named, loss);
     }
 
@@ -242,7 +253,9 @@ internal sealed class DatabaseOrderCheck(
     }
 
     /// <summary>Begins a restore.</summary>
-    /// <param name="chosen">The node that restores; null for the one whose copy has the most WAL.</param>
+    /// <param name="chosen">
+    /// The node that restores; null for the primary or, if there is none, the node whose copy has the most WAL.
+    /// </param>
     private OrderVerdict BeginRestore(DatabaseGoal goal, NodeId? chosen, string loss)
     {
         if (copies.Present.IsEmpty) return Refused("no copy runs");
@@ -252,8 +265,9 @@ internal sealed class DatabaseOrderCheck(
         var procedure = new DatabaseProcedure(
             order.Id, goal, DatabaseStage.Checking, node, copies.Present, NodeSet.Of(node), Watch: order.Watch);
         var history = KnownWal.Of(copies.State, procedure, copies.Nodes);
+        var timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline;
         return Begin(
-            procedure with { Timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline },
+            procedure with { Timeline = timeline },
             [
                 new(Consequence.Outage, $"take no writes while {NameOf(node)} replays the WAL", IsHarmful: true),
                 new(Data, loss, IsHarmful: true), .. AllSlotsLost(),
@@ -280,16 +294,18 @@ internal sealed class DatabaseOrderCheck(
         if (given.Version < from.Version)
             return OrderVerdict.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
         var to = Over(given, from);
-        // Both versions may share the configuration, but no other path.
+        // Both versions may share the configuration, but no other path. Each parameter has the form "key=value".
         var shared = to.Parameters.Intersect(from.Parameters).Select(each => each.Split('=', 2))
             .FirstOrDefault(each => each is [not "config", not ""]);
         if (shared is [var key, _])
             return OrderVerdict.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
-        if (WhyNotStreaming((copies.Nodes - primary).Where(copies.State.Runs) | (copies.Present - primary)) is { } why)
-            return Refused(why);
+        var standbys = (copies.Nodes - primary).Where(copies.State.Runs) | (copies.Present - primary);
+        if (WhyNotStreaming(standbys) is { } why) return Refused(why);
+        var procedure = new DatabaseProcedure(
+            order.Id, asked with { Place = to }, DatabaseStage.Checking, primary, copies.Present, copies.Present,
+            From: from);
         return Begin(
-            new(order.Id, asked with { Place = to }, DatabaseStage.Checking, primary, copies.Present, copies.Present,
-                From: from),
+            procedure,
             [
                 Step($"set {Changes(from, to)}"),
                 new(
@@ -303,6 +319,7 @@ internal sealed class DatabaseOrderCheck(
 
     private OrderVerdict Undo()
     {
+        // The version and paths of the data from before an unfinished upgrade; null if there is no such upgrade.
         var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.Stranded;
         if (unfinished is null && Record.Former is { } previous) return UndoFinished(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
@@ -337,16 +354,20 @@ internal sealed class DatabaseOrderCheck(
     private static Consequence RestartWith(ServerPlace place) =>
         Step($"restart all copies with the data and the parameters of version {place.Version}");
 
-    private OrderVerdict Begin(DatabaseProcedure procedure, Consequence[] consequences) => new(
-        order.IsCheckOnly && procedure.Unchecked.IsEmpty ? null : ProcedureRules.AfterCheck(
-            Record, procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date }),
-        consequences);
+    /// <summary>Accepts the command. A check-only command commits nothing unless a copy has to run a check.</summary>
+    private OrderVerdict Begin(DatabaseProcedure procedure, Consequence[] consequences)
+    {
+        if (order.IsCheckOnly && procedure.Unchecked.IsEmpty) return new(Next: null, consequences);
+        var begun = procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date };
+        return new(ProcedureRules.AfterCheck(Record, begun), consequences);
+    }
 
     private static string Changes(ServerPlace from, ServerPlace to) =>
         string.Join(
             ' ',
             to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, MaxParameterLength)]));
 
+    /// <summary>Formats a duration in the largest unit of which it has at least two.</summary>
     private static string Span(long microseconds) => (microseconds / 1_000_000) switch
     {
         < 120 and var seconds => $"{seconds} s",

@@ -7,6 +7,8 @@ namespace Ocf.Resources;
 /// The members with a known fault that may or may not make a start fail. The planner uses them if it must, but the
 /// forecast does not promise a recovery that depends on them.
 /// </summary>
+/// <param name="FullDisks">The members whose disk is full.</param>
+/// <param name="WithoutAgents">The members that cannot run their agents, as an unmonitored resource shows.</param>
 internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet WithoutAgents)
 {
     public static DoubtfulNodes Of(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
@@ -26,11 +28,15 @@ internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet Without
     {
         foreach (var node in (FullDisks | WithoutAgents) & after.Members)
         foreach (var resource in now.Configuration.Resources)
-            if ((now.Table[node, resource.Index].State, after.Table[node, resource.Index].State)
-                is (ResourceState.Stopped, ResourceState.Started)
-                or (not ResourceState.Promoted, ResourceState.Promoted))
+        {
+            var transition = (now.Table[node, resource.Index].State, after.Table[node, resource.Index].State);
+            var isStartOrPromotion = transition is (ResourceState.Stopped, ResourceState.Started)
+                or (not ResourceState.Promoted, ResourceState.Promoted);
+            if (isStartOrPromotion)
                 return $"{resource.Id} would need {now.Configuration.NameOf(node)}, "
                     + (WithoutAgents.Contains(node) ? "which cannot run its agents" : "whose disk is full");
+        }
+
         return null;
     }
 }

@@ -6,8 +6,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A <see cref="Forecast"/> of one command in a running cluster, with its steps. Invariant L9 checks that it matches
-/// what the command then does.
+/// Simulates one command in a running cluster with a <see cref="Forecast"/>, and records the resulting steps, for
+/// previews and checks of commands. Invariant L9 checks that it matches what the command then does.
 /// </summary>
 internal sealed class DryRun : IForecastLog
 {
@@ -34,10 +34,14 @@ internal sealed class DryRun : IForecastLog
             table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
         // A group that becomes managed again on a node is probed there, and a dead instance is then found stopped.
         foreach (var group in Cluster.Groups.Where(each => start.IsManaged[each.Index]))
-        foreach (var node in (before.IsManaged[group.Index] ? before.Maintenance : start.Members) - start.Maintenance)
-        foreach (var index in group.Members.Select(member => member.Index))
-            if (table[node, index] is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
-                table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
+        {
+            var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : start.Members;
+            foreach (var node in unmanagedOn - start.Maintenance)
+            foreach (var index in group.Members.Select(member => member.Index))
+                if (table[node, index] is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
+                    table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
+        }
+
         _forecast = new Forecast(start) { HasQuorum = HasQuorum };
     }
 
@@ -83,6 +87,7 @@ internal sealed class DryRun : IForecastLog
 
     private ClusterConfiguration Cluster => Before.Configuration;
 
+    /// <summary>Simulates what the cluster does from this situation on, without any command.</summary>
     public static DryRun Of(Situation now, bool isQuorate = true) => new DryRun(now, now, isQuorate).Play();
 
     /// <summary>Simulates an operator's command.</summary>
@@ -101,7 +106,8 @@ internal sealed class DryRun : IForecastLog
             next = Foresight.After(kind, subject, next);
         }
 
-        var run = new DryRun(now, Foresight.Under(decisions, next) with { Standby = decisions.Emptied | draining });
+        var supposed = Foresight.Under(decisions, next) with { Standby = decisions.Emptied | draining };
+        var run = new DryRun(now, supposed);
         if (action == OperatorAction.Leave) run.Leave(node);
         if (action == OperatorAction.Reload)
             run.Steps.AddRange(
@@ -112,7 +118,7 @@ internal sealed class DryRun : IForecastLog
         return run;
     }
 
-    /// <summary>All members leave at once. See <see cref="StopCluster"/>.</summary>
+    /// <summary>Simulates the leave of all members at once. See <see cref="StopCluster"/>.</summary>
     public static DryRun OfClusterStop(Situation now)
     {
         var quorate = now with { Quorate = true };
@@ -184,6 +190,7 @@ internal sealed class DryRun : IForecastLog
             : Before.Quorum.WouldWin(Cluster, members);
     }
 
+    /// <summary>Returns the nodes whose watchdog resets them without quorum. Poison-pill nodes are not among them.</summary>
     private NodeSet WithWatchdogs(NodeSet nodes) =>
         nodes.Where(node => Cluster.WatchdogOf(node) is { IsPoisonPill: false });
 
@@ -213,7 +220,8 @@ internal sealed class DryRun : IForecastLog
 
         Rest();
         // A locked node leaves once it runs nothing, unless the quorum needs it.
-        foreach (var node in Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance)
+        var lockedNodes = Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance;
+        foreach (var node in lockedNodes)
         {
             if (!After.Members.Contains(node) || GroupsOn(node).Any() || !HasQuorum(After.Members - node)) continue;
             _forecast.Leave(NodeSet.Of(node));
@@ -227,6 +235,7 @@ internal sealed class DryRun : IForecastLog
             _forecast.Lose(empty);
         }
 
+        // A leaving node detaches if the cluster may stop none of the resources that it still runs.
         Detached = After.Leaving.Where(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
             || GroupsOn(node).All(group => !After.IsManaged[group.Index]));
         if (Detached.IsEmpty) return this;
@@ -255,7 +264,10 @@ internal sealed class DryRun : IForecastLog
     private IEnumerable<ResourceGroup> GroupsOn(NodeId node) => Cluster.Groups.Where(
         group => group.Members.Any(each => After.Table[node, each.Index].State != ResourceState.Stopped));
 
-    /// <summary>Runs all rounds of the forecast, which reports its steps to this object.</summary>
+    /// <summary>
+    /// Runs all rounds of the forecast, which reports its steps to this object. The rounds are lazy, so they must be
+    /// enumerated.
+    /// </summary>
     private void Rest() => _ = _forecast.Rounds(steps: this).Last();
 
     private void Add(PlannedAction action)

@@ -31,7 +31,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         }
     }
 
-    /// <summary>The copies that can be forced, the newest first.</summary>
+    /// <summary>The copies that can be forced, the newest first. Copies of another database come last.</summary>
     public IEnumerable<NodeId> Candidates => copies.Present.Select(node => node).Where(HasData)
         .OrderBy(node => State.Record.IsForeign(copies.CopyOn(node)))
         .ThenByDescending(node => copies.CopyOn(node).Position.Rank);
@@ -54,9 +54,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             var eligible = copies.Present.Where(
                 node => Succession.ScoreOf(State, copies.Nodes, copies.Present, node) > 0);
             var next = copies.Promoting.IsEmpty ? eligible : copies.Promoting;
-            return !next.IsEmpty && next.Where(node => copies.CopyOn(node).IsReplaying) == next
-                ? $"the election waits for the replay of WAL on {Names(next)}"
-                : null;
+            var areAllReplaying = !next.IsEmpty && next.Where(node => copies.CopyOn(node).IsReplaying) == next;
+            return areAllReplaying ? $"the election waits for the replay of WAL on {Names(next)}" : null;
         }
     }
 
@@ -68,7 +67,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         [new StateCondition(DatabaseKeys.Record(resource), state.Revision)],
         [new(StateActionKind.Set, DatabaseKeys.Record(resource), (state.Record with { Forced = node }).ToText())]);
 
-    /// <summary>Null if that copy can be forced.</summary>
+    /// <summary>Returns why the node's copy cannot be forced; null if it can.</summary>
     public string? WhyRefused(NodeId node) =>
         Candidates.Contains(node) ? null : $"the copy on {NameOf(node)} is {copies.On(node).Activity}";
 
@@ -84,8 +83,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var peers = State.Reports
             .Where(each => each.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
         // System is PostgreSQL's system identifier, which differs between unrelated databases.
-        if (State.Record.IsForeign(own)
-            || (State.Record.Primary is null && peers.Exists(each => each.Copy.System != own.System)))
+        var isOtherDatabase = State.Record.IsForeign(own)
+            || (State.Record.Primary is null && peers.Exists(each => each.Copy.System != own.System));
+        if (isOtherDatabase)
             return $"go on with the database {own.System} of {name}, and give up all data of any other";
 
         peers.RemoveAll(each => each.Copy.System != own.System);
@@ -100,9 +100,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
                 + "and no report shows where their histories fork)";
 
         // The candidate first fetches WAL from the copies whose history continues its own.
-        var kept = peers.Where(each => copies.Present.Contains(each.Node) && each.Copy.IsSource)
-            .Where(each => SharedEnd(own, each.Copy) == own.Position)
-            .Max(each => SharedEnd(each.Copy, best.Copy)?.Lsn) ?? fork.Lsn;
+        var sources = peers.Where(each => copies.Present.Contains(each.Node) && each.Copy.IsSource)
+            .Where(each => SharedEnd(own, each.Copy) == own.Position);
+        var kept = sources.Max(each => SharedEnd(each.Copy, best.Copy)?.Lsn) ?? fork.Lsn;
         var known = newest.Lsn > kept
             ? $"{NameOf(best.Node)} has at least {CopyWords.Size(newest.Lsn - kept)} more WAL"
             : "no copy has reported any, but reports lag by seconds";
@@ -122,6 +122,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         return shared.LastOrDefault();
     }
 
+    /// <summary>Returns the nodes whose copies the election needs in addition to the given ones.</summary>
     private NodeSet Lacking(NodeSet present) => Succession.Missing(State, copies.Nodes, present);
 
     /// <summary>

@@ -31,7 +31,9 @@ internal sealed class Forecast(Situation initial)
 
     public Situation Initial { get; } = initial;
 
-    /// <summary>Whether these members have quorum; null if their votes decide as after a failure.</summary>
+    /// <summary>
+    /// Decides whether a set of members has quorum. If null, their votes decide, as they would after a failure.
+    /// </summary>
     public Func<NodeSet, bool>? HasQuorum { get; init; }
 
     public Situation Now => _now;
@@ -71,9 +73,14 @@ internal sealed class Forecast(Situation initial)
         {
             var isQuorate = hasQuorum ?? HasQuorum?.Invoke(_now.Members)
                 ?? _now.Quorum.WouldWin(_configuration, _now.Members);
-            if (Readiness is not null && ResetByWatchdog(isQuorate, Readiness) is { IsEmpty: false } reset) Lose(reset);
-            if (!_now.Members.Overlaps(_configuration.MemberNodes)
-                || !Authority.MayManage(isQuorate, _configuration))
+            if (Readiness is not null)
+            {
+                var reset = ResetByWatchdog(isQuorate, Readiness);
+                if (!reset.IsEmpty) Lose(reset);
+            }
+
+            var hasMembers = _now.Members.Overlaps(_configuration.MemberNodes);
+            if (!hasMembers || !Authority.MayManage(isQuorate, _configuration))
             {
                 StopWithoutQuorum();
                 break;
@@ -86,8 +93,9 @@ internal sealed class Forecast(Situation initial)
             if (gone.IsEmpty) _steps?.OnPlacing(_now);
             // The coordinator goes on while the fence devices work.
             _steps?.NotifyOfLost(_now, losses.NotKnownOff);
-            foreach (var next in Foresight.Rounds(
-                _now, (before, ordered) => _steps?.Add(before, ordered), step => Readiness?.Refuses(step) == true))
+            var planningRounds = Foresight.Rounds(
+                _now, (before, plan) => _steps?.Add(before, plan), step => Readiness?.Refuses(step) == true);
+            foreach (var next in planningRounds)
             {
                 _now = next;
                 yield return next;
@@ -107,6 +115,7 @@ internal sealed class Forecast(Situation initial)
         yield return _now;
     }
 
+    /// <summary>Simulates the probes of all instances whose state is unknown, and finds them stopped.</summary>
     private void Probe()
     {
         foreach (var group in _configuration.Groups)
@@ -151,22 +160,26 @@ internal sealed class Forecast(Situation initial)
         return nodes;
     }
 
+    /// <summary>Returns the given nodes on which every resource is stopped.</summary>
     private NodeSet Drained(NodeSet nodes) => _configuration.Resources.Aggregate(
         nodes, (drained, resource) => drained & _now.Table.In(resource.Index, ResourceState.Stopped));
 
+    /// <summary>Simulates the <c>no-quorum-policy</c>: each member stops its resources, and may fence itself.</summary>
     private void StopWithoutQuorum()
     {
         const string reason = "the partition has no quorum";
         var properties = _configuration.Properties;
-        foreach (var node in properties.MaintenanceMode ? NodeSet.Empty : _now.Members - _now.Maintenance)
-            StopAlone(node, reason, isUrgent: false,
-            [
-                .. from @group in _configuration.Groups
+        var managedNodes = properties.MaintenanceMode ? NodeSet.Empty : _now.Members - _now.Maintenance;
+        foreach (var node in managedNodes)
+        {
+            var stops =
+                from @group in _configuration.Groups
                 let policy = PolicyFor(@group, node)
                 where policy != NoQuorumPolicy.Freeze
                 from member in @group.Members
-                select new StopStep(member.Index, policy == NoQuorumPolicy.Demote && @group.IsPromotable),
-            ]);
+                select new StopStep(member.Index, policy == NoQuorumPolicy.Demote && @group.IsPromotable);
+            StopAlone(node, reason, isUrgent: false, [.. stops]);
+        }
 
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
@@ -195,7 +208,8 @@ internal sealed class Forecast(Situation initial)
     /// </summary>
     private void StopLeasedBeforeDetach()
     {
-        foreach (var (ticket, bound, isPromotedOnly) in _now.Leaving.IsEmpty ? [] : TicketBinding.Of(_configuration))
+        if (_now.Leaving.IsEmpty) return;
+        foreach (var (ticket, bound, isPromotedOnly) in TicketBinding.Of(_configuration))
         foreach (var node in _now.Table.RunningOn(bound.Index))
             if (TicketBinding.EndsWithDaemon(_now.Leaving.Contains(node), IsManaged(bound.Index, node)))
                 StopAlone(

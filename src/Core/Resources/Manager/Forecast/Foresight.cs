@@ -35,12 +35,12 @@ internal static class Foresight
 
         return now with
         {
-            Locks = forgets ? [.. now.Locks.Where(each => !groups[each.Group].Has(subject))] : now.Locks,
+            Locks = forgets ? [.. now.Locks.Where(held => !groups[held.Group].Has(subject))] : now.Locks,
             FailedBefore = bans,
         };
     }
 
-    /// <summary>The situation with those commands in force.</summary>
+    /// <summary>Returns the situation with the operators' decisions (standby, moves, bans and so on) in force.</summary>
     public static Situation Under(OperatorState decided, in Situation now)
     {
         var groups = now.Configuration.Groups;
@@ -56,7 +56,8 @@ internal static class Foresight
     }
 
     /// <summary>
-    /// Plans until the situation is stable, modifying its table in place, with at most one plan for each element.
+    /// Plans until the situation is stable, and modifies its table in place. The enumeration is lazy: each element is
+    /// the situation after a round, and costs at most one plan.
     /// </summary>
     /// <param name="onOrdered">Receives each plan that has actions, before they are treated as done.</param>
     /// <param name="isRefused">Selects the steps that their node would refuse.</param>
@@ -107,7 +108,9 @@ internal static class Foresight
         yield return next;
     }
 
-    /// <summary>Holds back the steps that wait for an orphan, as the coordinator does.</summary>
+    /// <summary>
+    /// Holds back the steps that wait for an orphan (a deleted resource that still runs), as the coordinator does.
+    /// </summary>
     /// <returns>The orphans whose stop is due.</returns>
     private static Orphan[] EndOrphans(in Situation now, Plan plan)
     {
@@ -127,8 +130,8 @@ internal static class Foresight
     {
         var limit = now.Configuration.Properties.BatchLimit;
         var resources = now.Configuration.Resources;
-        if (limit == 0 || due.Count <= limit || due.TrueForAll(each => resources[each.Resource].Instance is null))
-            return;
+        if (limit == 0 || due.Count <= limit) return;
+        if (due.TrueForAll(each => resources[each.Resource].Instance is null)) return;
         var batch = new ActionLimits(now.Configuration, now.Table).InTurn(due).GetRange(0, limit);
         due.RemoveAll(each => !batch.Contains(each));
     }
@@ -146,7 +149,8 @@ internal static class Foresight
             where peer.Index == own.Index || (own.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
             from place in Enumerable.Range(0, configuration.Nodes.Count)
             select scores[peer.Index, place];
-        if (scores[own.Index, node] is not < 0) scores[own.Index, node] = known.Where(score => score > 0).Min() ?? 1;
+        if (scores[own.Index, node] is < 0) return;
+        scores[own.Index, node] = known.Where(score => score > 0).Min() ?? 1;
     }
 
     /// <summary>
@@ -178,8 +182,12 @@ internal static class Foresight
 
         // Pending has an equal number of consecutive slots for each resource.
         for (var i = 0; i < now.Pending.Count; i++)
-            if (now.Pending[i] is { } ordered)
-                Finish(table, ordered.Node, i / (now.Pending.Count / resources), ordered.Action);
+        {
+            if (now.Pending[i] is not { } ordered) continue;
+            var slotsPerResource = now.Pending.Count / resources;
+            Finish(table, ordered.Node, i / slotsPerResource, ordered.Action);
+        }
+
         return table;
     }
 
@@ -204,6 +212,7 @@ internal static class Foresight
     private static void Finish(ResourceTable table, NodeId node, int resource, AgentAction action) =>
         table.Set(node, resource, AfterSuccess(table[node, resource], action));
 
+    /// <summary>Returns the status that an instance has once the action has succeeded.</summary>
     internal static ResourceStatus AfterSuccess(ResourceStatus status, AgentAction action)
     {
         var state = action switch

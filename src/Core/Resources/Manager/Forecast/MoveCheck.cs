@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Checks whether a move gets a group to run where the operator wants it.</summary>
+/// <summary>
+/// Checks whether a move or ban gets a group to run where the operator wants it: by a dry run before the command is
+/// accepted, and again once the cluster has settled.
+/// </summary>
 internal static class MoveCheck
 {
     /// <summary>Returns why the move is refused; null if it is to be tried.</summary>
@@ -29,12 +32,14 @@ internal static class MoveCheck
         if (cluster.FindGroup(id) < 0 || !cluster.AllNodes.Contains(node)) return "it or the node has been deleted";
         var group = cluster.Groups[cluster.FindGroup(id)];
         var homes = isAway ? atRest.Table.RunningOn(group.Members[0].Index) : atRest.HomesOf(group);
-        if (!homes.IsEmpty && homes.Contains(node) != isAway) return null;
+        var runsAsIntended = !homes.IsEmpty && homes.Contains(node) != isAway;
+        if (runsAsIntended) return null;
         if (!atRest.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {id}'";
         if (!atRest.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return OperatorCommands.Unmanaged;
         if ((homes & atRest.Maintenance) is { IsEmpty: false } held && group.CloneOptions is null)
             return $"it runs on {cluster.NameOf(held.Lowest)}, which is in maintenance";
-        var bans = Explanations.Of(atRest).BansOn(group, isAway ? cluster.AllNodes - node : NodeSet.Of(node));
+        var destinations = isAway ? cluster.AllNodes - node : NodeSet.Of(node);
+        var bans = Explanations.Of(atRest).BansOn(group, destinations);
         var banReasons = string.Join("; ", bans);
         if (banReasons != "") return banReasons;
         if (group.Members.FirstOrDefault(member => !StuckOn(member).IsEmpty) is { } stuck && group.CloneOptions is null)

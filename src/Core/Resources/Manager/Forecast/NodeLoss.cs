@@ -62,6 +62,7 @@ internal sealed class NodeLoss(
         return new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
     }
 
+    /// <summary>Merges the losses with the same diagnosis into one outage each, within the limits of a message.</summary>
     private static IEnumerable<Outage> Summarize(List<Loss> losses)
     {
         var distinct = losses.Select(each => each.Why).Distinct().Take(MaxDistinct).ToList();
@@ -107,8 +108,12 @@ internal sealed class NodeLoss(
     /// Returns what <see cref="LostNodes"/> would know after the failure; null if the coordinator fails, because its
     /// successor knows nothing.
     /// </summary>
-    private NodeSet[]? MayRun() => node == coordinator ? null : now.MayRun?
-        .Select((nodes, i) => now.Table[node, i].State == ResourceState.Stopped ? nodes - node : nodes).ToArray();
+    private NodeSet[]? MayRun()
+    {
+        if (node == coordinator) return null;
+        return now.MayRun?
+            .Select((nodes, i) => now.Table[node, i].State == ResourceState.Stopped ? nodes - node : nodes).ToArray();
+    }
 
     /// <summary>Returns the promotion scores after the standbys have noticed the loss of their primary.</summary>
     private int?[,]? Scores()
@@ -130,5 +135,6 @@ internal sealed class NodeLoss(
         return Cluster.Properties.FencingEnabled && !awaited.Contains(null) ? awaited.FirstOrDefault() : null;
     }
 
+    /// <summary>A group that the failure would take down or, if not <c>IsDown</c>, leave without a primary.</summary>
     private sealed record Loss(string Id, bool IsDown, Diagnosis Why);
 }

@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>Why a service would be lost. It omits the service's id, so that equal ones can be merged.</summary>
+/// <summary>Why a service would be lost. It omits the service's id, so that equal diagnoses can be merged.</summary>
 internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy)
 {
     /// <summary>The placeholder for the service's id in a remedy.</summary>
@@ -21,6 +21,7 @@ internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy
 internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost, Readiness readiness)
 {
     private const string Service = Diagnosis.Service;
+    private const int MaxBansListed = 3;
 
     private Explanations Why => field ??= Explanations.Of(after);
 
@@ -65,12 +66,17 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     }
 
     /// <summary>Returns the groups that the group depends on through a mandatory colocation or order.</summary>
-    public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster) =>
-        cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
-            .Select(each => each.Primary)
-            .Concat(cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory && group.Has(each.Then))
-                .Select(each => each.First))
+    public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster)
+    {
+        var colocatedWith = cluster.Colocations
+            .Where(colocation => colocation.Score >= Score.Infinity && group.Has(colocation.Dependent))
+            .Select(colocation => colocation.Primary);
+        var orderedAfter = cluster.Orders
+            .Where(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then))
+            .Select(order => order.First);
+        return colocatedWith.Concat(orderedAfter)
             .Select(cluster.FindGroupWith).Where(index => index >= 0).Select(index => cluster.Groups[index]);
+    }
 
     private Diagnosis OfQuorum(NodeSet survivors)
     {
@@ -79,7 +85,9 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         if (!survivors.Overlaps(Cluster.MemberNodes))
             return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
         // The default forecast knows of no failure of the witness. If it wins, only the witness's vote is missing.
-        return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldWin(Cluster, survivors)
+        var lacksOnlyWitness =
+            Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldWin(Cluster, survivors);
+        return lacksOnlyWitness
             ? new(
                 OutageCause.Quorum, "the others would need the arbiter or quorum disk, and cannot get its vote",
                 "repair it; 'ocf quorum' shows its state")
@@ -107,6 +115,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
         && !NeededBy(needed, Cluster).Any(each => each.Index == group.Index);
 
+    /// <summary>Returns a diagnosis if no running instance of the group could be promoted; otherwise null.</summary>
     private Diagnosis? OfReplicas(ResourceGroup group)
     {
         foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
@@ -118,6 +127,10 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
             "bring a replica up to date, or lift its promotion ban");
     }
 
+    /// <summary>
+    /// Explains why no node takes the group. It looks first for a command or a fault on a member that the
+    /// configuration allows, and then at the scheduler's own reasons.
+    /// </summary>
     private Diagnosis OfPlacement(ResourceGroup group)
     {
         var allowed = NodeSet.Empty;
@@ -135,14 +148,12 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
                 $"{orStart}raise clone-node-max or replicas-per-host");
         if (bans.Contains(ReasonKind.Capacity))
             return new(OutageCause.Capacity, "no other node has room for it", $"{orStart}add capacity");
-        return bans.Contains(ReasonKind.None)
-            ? new(
+        if (bans.Contains(ReasonKind.None))
+            return new(
                 OutageCause.Constraint, "its constraints cannot be met on the other nodes",
-                $"{orStart}relax them; see 'ocf why {Service}'")
-            : new(
-                OutageCause.Constraint,
-                string.Join("; ", Why.BansOn(group, after.Members).Take(3).Prepend("no other member may run it")),
-                $"{orStart}allow it on another node");
+                $"{orStart}relax them; see 'ocf why {Service}'");
+        var reasons = Why.BansOn(group, after.Members).Take(MaxBansListed).Prepend("no other member may run it");
+        return new(OutageCause.Constraint, string.Join("; ", reasons), $"{orStart}allow it on another node");
     }
 
     private Diagnosis? OfCommands(ResourceGroup group, NodeId node)

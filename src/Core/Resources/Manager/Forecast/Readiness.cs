@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Tracks the preconditions of a recovery that the planner takes for granted: fence devices that work, and members that
-/// accept a start. Members report only after a client has asked, so a cluster that is not monitored sends nothing.
+/// accept a start. The survival forecast uses them. Members report only after a client has asked for that forecast, so
+/// a cluster that is not monitored sends nothing.
 /// </summary>
 internal sealed class Readiness(ManagerView view)
 {
@@ -26,11 +27,13 @@ internal sealed class Readiness(ManagerView view)
     // On the coordinator: the members that have reported in the view, and when to ask the others again.
     private (ViewId View, NodeSet Reported, Instant AskAgainAt) _round;
 
-    /// <summary>Grows with each change.</summary>
+    /// <summary>A counter that grows with each change, so that a forecast can detect that it is outdated.</summary>
     public long Version { get; private set; }
 
+    /// <summary>The members that lack a watchdog lease, and so refuse every start.</summary>
     public NodeSet WithoutLease { get; private set; }
 
+    /// <summary>The members whose storage access is not open, and so refuse resources that need unfencing.</summary>
     public NodeSet WithoutStorage { get; private set; }
 
     /// <summary>The members that reach the witness, and would be refused its vote.</summary>
@@ -90,12 +93,15 @@ internal sealed class Readiness(ManagerView view)
         Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
     }
 
-    /// <summary>Asks the members that have not reported in this view; true if there are none.</summary>
+    /// <summary>
+    /// Returns true if all members have reported in this view. Otherwise asks the missing ones, at most once per token.
+    /// </summary>
     public bool TryGather(Instant now, Effects effects)
     {
         if (_round.View != view.Id) _round = (view.Id, NodeSet.Empty, now);
         var missing = view.Members - _round.Reported;
-        if (missing.IsEmpty || now < _round.AskAgainAt) return missing.IsEmpty;
+        if (missing.IsEmpty) return true;
+        if (now < _round.AskAgainAt) return false;
         _round.AskAgainAt = now + view.Configuration.Timing.Token;
         effects.Send(missing, new ReadinessWanted(view.Id));
         return false;
@@ -108,16 +114,20 @@ internal sealed class Readiness(ManagerView view)
     }
 
     /// <summary>Whether the node would refuse that step, as <see cref="LocalResources.MayStart"/> does.</summary>
-    public bool Refuses(PlannedAction step) => step.Action.MayActivate() && (WithoutLease.Contains(step.Node)
-        || (WithoutStorage.Contains(step.Node) && view.Configuration.Resources[step.Resource].RequiresUnfencing));
+    public bool Refuses(PlannedAction step)
+    {
+        if (!step.Action.MayActivate()) return false;
+        if (WithoutLease.Contains(step.Node)) return true;
+        return WithoutStorage.Contains(step.Node) && view.Configuration.Resources[step.Resource].RequiresUnfencing;
+    }
 
     /// <summary>Returns the given nodes that can use the device, as far as its checks show.</summary>
     public NodeSet UsersOf(FencingDevice device, NodeSet nodes) =>
         nodes - _devices.GetValueOrDefault(device.Id).Unproven;
 
     /// <summary>
-    /// Returns the levels whose devices one member can all use. Levels with kdump are excluded, because a dead node
-    /// sends no crash dump.
+    /// Returns the target's fencing levels for which some member can use all devices. Levels with kdump are excluded,
+    /// because a dead node sends no crash dump.
     /// </summary>
     public IEnumerable<FencingLevel> WorkingLevels(NodeId target, NodeSet members) =>
         from level in view.Configuration.LevelsOf(target)
@@ -155,6 +165,7 @@ internal sealed class Readiness(ManagerView view)
         if (!isKnown || unproven != before.Unproven) Version++;
     }
 
+    /// <summary>Stores this node's report, and sends it if the coordinator has asked for it in this view.</summary>
     private void Report(ReadinessReport own, Effects effects)
     {
         _own = own;

@@ -11,8 +11,10 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
 {
     private readonly ResourceGroup _group = now.Configuration.Groups[now.Configuration.FindGroup(id)];
 
+    /// <summary>The copies of the group's database; null if the group has no database under Ocf's own agent.</summary>
     public DatabaseCopies? Copies => field ??= DatabaseCopies.Of(_group, now);
 
+    /// <summary>The forced promotion; null unless the command forces the promotion of a database.</summary>
     private ForcedPromotion? Forced =>
         action == OperatorAction.ForcePromote && Copies is { } copies ? new(now.Configuration, copies) : null;
 
@@ -28,6 +30,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     public NodeId Choose()
     {
         var index = _group.Members[0].Index;
+        // Best first (false sorts before true): not the primary, running, allowed to be synchronous, lacking the fewest
+        // slots, with the least lag, and with the highest promotion score.
         var ranked = now.Configuration.AllNodes.Select(node => node).OrderBy(Primary.Contains)
             .ThenBy(node => now.Members.Contains(node) && now.Table.RunningOn(index).Contains(node) ? 0 : 1)
             .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node)))
@@ -53,17 +57,20 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
             return $"it has been moved; 'ocf resource clear {id}' ends that";
         if (word.Banned.Contains(node)) return $"it is banned from {NameOf(node)}; 'ocf resource clear {id}' ends that";
         if (now.Currency != StateCurrency.Current) return "the replicated state is not current; see 'ocf status'";
-        return (action == OperatorAction.ForcePromote ? WhyNotForced(node) : WhyNoCandidate(node)) ?? WhyInVain(node);
+        var refusal = action == OperatorAction.ForcePromote ? WhyNotForced(node) : WhyNoCandidate(node);
+        return refusal ?? WhyInVain(node);
     }
 
     public DryRun Foresee(NodeId node) =>
         DryRun.OfCommand(Forced is null ? now : Forcing(node), decisions, action, node, [id]);
 
+    /// <summary>Returns the loss of data that forcing the node would cause; empty unless it would be forced.</summary>
     public IEnumerable<Consequence> LossOf(NodeId node) =>
         Primary.IsEmpty && Forced is { } forced && forced.WhyRefused(node) is null
             ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
             : [];
 
+    /// <summary>Returns the loss of the logical replication slots that the node lacks; empty if it has all.</summary>
     public IEnumerable<Consequence> SlotsLostTo(NodeId node) => Copies?.State.SlotsLackingOn(node) is [_, ..] lost
         ? [new Consequence("data", $"lose {CopyWords.Slots(lost)}, whose consumers then miss changes", IsHarmful: true)]
         : [];
@@ -83,9 +90,9 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         if (!now.Members.Contains(node)) return $"{NameOf(node)} is no member";
         if (((Primary + node) & now.Maintenance) is { IsEmpty: false } held)
             return $"{NameOf(held.Lowest)} is in maintenance";
-        if (_group.Members.Take(now.EnabledMembersOf(_group))
-            .Any(each => now.Table[node, each.Index].State != ResourceState.Started))
-            return $"no standby runs on {NameOf(node)}; see 'ocf why {id}'";
+        var runsStandby = _group.Members.Take(now.EnabledMembersOf(_group))
+            .All(each => now.Table[node, each.Index].State == ResourceState.Started);
+        if (!runsStandby) return $"no standby runs on {NameOf(node)}; see 'ocf why {id}'";
         if (Copies is not { Settings.MaxLagBytes: var limit } copies) return null;
         return copies.On(node) switch
         {
@@ -105,6 +112,7 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         var after = Foresee(node).After;
         if (MoveCheck.WhyNotMoved(after, id, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
+        // A switchover leaves no preference behind, so check that the node keeps the role without one.
         var later = Suppose(Foresight.Under(decisions, after), state => Following(state, node));
         if (DryRun.Of(later).After.HomesOf(_group).Contains(node)) return null;
         return now.Unsteady.Contains(node)

@@ -5,6 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Predicts how well this site could run the resources of one arbitrated ticket, whether or not it holds the ticket.
+/// A <see cref="TicketBinding"/> ties one resource to the ticket; a resource is "missing" if it does not run.
 /// </summary>
 /// <param name="plan">The plan that was made from <c>now</c>.</param>
 internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
@@ -29,9 +30,11 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
     /// </summary>
     private bool IsPinned => Cluster.Properties.MaintenanceMode || Cluster.Properties.StopAllResources
         || now.Maintenance.Overlaps(now.Members) || !(plan.Fence | plan.NotKnownOff).IsEmpty
-        || _bindings.Select(GroupOf).Any(group => !now.IsManaged[group.Index] || plan.Obstacles[group.Index].Kind
-            is ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.RunsTwice
-            or ObstacleKind.RanTwice or ObstacleKind.ShutdownLock);
+        || _bindings.Select(GroupOf).Any(NeedsOperator);
+
+    private bool NeedsOperator(ResourceGroup group) => !now.IsManaged[group.Index]
+        || plan.Obstacles[group.Index].Kind is ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown
+            or ObstacleKind.RunsTwice or ObstacleKind.RanTwice or ObstacleKind.ShutdownLock;
 
     /// <summary>Returns how well this site serves the ticket, or would.</summary>
     /// <param name="keepsFailing">If true, the planner's next attempt is not assumed to succeed.</param>
@@ -48,14 +51,20 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
             var missingWithThisTicketOnly = Foresee(now, [ticket]);
             if (missingWithThisTicketOnly.Count < missing.Count) missing = missingWithThisTicketOnly;
         }
+
+        // While probes are pending, no resource is blamed and the ticket stays.
         if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
             return new TicketUse(ticket, ShortfallOf(missing), IsServing: isServing);
         var mayMove = !isServing && !IsPinned && now.Tickets.Any(each => each.Id == ticket);
+
+        // The forecast assumes that each start succeeds, so a resource that keeps failing is counted separately.
         if (!missing.Exists(IsEnabled) && keepsFailing && down.Find(IsEnabled) is { } failing)
             return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
-        return new TicketUse(
-            ticket, ShortfallOf(missing), (missing.Find(IsEnabled) ?? missing.FirstOrDefault())?.Resource.Id ?? "",
-            isServing, mayMove && missing.Exists(IsEnabled) && FailsWithoutCommands());
+
+        var shortfall = ShortfallOf(missing);
+        var blamed = missing.Find(IsEnabled) ?? missing.FirstOrDefault();
+        var shouldMove = mayMove && missing.Exists(IsEnabled) && FailsWithoutCommands();
+        return new TicketUse(ticket, shortfall, blamed?.Resource.Id ?? "", isServing, shouldMove);
     }
 
     private static string NameOf(TicketBinding binding) => binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
@@ -88,6 +97,7 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
         return Foresee(free, Cluster.Tickets.Select(each => each.Ticket)).Exists(IsEnabled);
     }
 
+    /// <summary>Returns the resources that would still be missing if this site also held the given tickets.</summary>
     private List<TicketBinding> Foresee(Situation start, IEnumerable<string> granted)
     {
         var next = start with
@@ -110,11 +120,16 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
            select instances.First(),
     ];
 
-    private bool Runs(TicketBinding binding, ResourceTable table) => now.Members.Overlaps(
-        binding.IsPromotedOnly || (binding.Resource.IsPromotable && !GroupOf(binding).StaysUnpromoted)
-            ? table.In(binding.Resource.Index, ResourceState.Promoted)
-            : table.RunningOn(binding.Resource.Index));
+    /// <summary>Whether the resource runs on a member, and is promoted if it is meant to be.</summary>
+    private bool Runs(TicketBinding binding, ResourceTable table)
+    {
+        var mustBePromoted =
+            binding.IsPromotedOnly || (binding.Resource.IsPromotable && !GroupOf(binding).StaysUnpromoted);
+        var index = binding.Resource.Index;
+        return now.Members.Overlaps(mustBePromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index));
+    }
 
+    /// <summary>Whether the resource is meant to run in the role that needs the ticket.</summary>
     private bool IsEnabled(TicketBinding binding)
     {
         var group = GroupOf(binding);

@@ -40,25 +40,30 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _leavesResources;
     private bool _hadQuorum;
 
-    // Whether the node may end with everything stopped, or with resources running.
+    // Whether the node may end with everything stopped.
     private bool _mayLeave;
+
+    // Whether the coordinator has allowed the node to end with resources running.
     private bool _mayDetach;
+
+    // Whether this node is fenced from its storage, and whether all resources that use the storage have stopped since.
     private bool _isCutOff;
     private bool _isStorageUnused;
+
     private bool _goesAlone;
 
     /// <summary>The view whose members were all asked to leave, by a stop of the cluster.</summary>
     public ViewId? EndingView { get; set; }
 
-    /// <summary>This node was asked to leave.</summary>
+    /// <summary>Whether this node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
 
-    /// <summary>The others know how this node ends, or need not know it.</summary>
+    /// <summary>Whether the leave is complete: the others know how this node ends, or need not know it.</summary>
     public bool HasLeft { get; private set; }
 
     /// <summary>
-    /// The node leaves only because of <see cref="QuorumEnding"/> or a lack of disk space, so a new incarnation
-    /// follows.
+    /// Whether a new incarnation follows, because the node leaves only for <see cref="QuorumEnding"/> or a lack of disk
+    /// space.
     /// </summary>
     public bool Restarts { get; set; }
 
@@ -74,8 +79,16 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// Whether the node is ready to exit with its resources running. Unless a majority knows of the detach, that is
     /// safe only if the next quorum would have a device fence the node.
     /// </summary>
-    public bool IsDetached => _leavesResources && (IsKnownToMajority
-        || (!MayPassForOff && (_recorded?.View == view.Id || view.Decided is { Quorate: false })));
+    public bool IsDetached
+    {
+        get
+        {
+            if (!_leavesResources) return false;
+            if (IsKnownToMajority) return true;
+            if (MayPassForOff) return false;
+            return _recorded?.View == view.Id || view.Decided is { Quorate: false };
+        }
+    }
 
     public IEnumerable<Finding> Findings
     {
@@ -92,6 +105,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
 
     private bool IsKnownToMajority => _recorded is { IsByMajority: true };
 
+    /// <summary>Whether the others might count this node as off without having a device fence it.</summary>
     private bool MayPassForOff => MayHaveStartedWatchdog
         || view.Configuration.Properties is not { FencingEnabled: true, StartupFencing: true };
 
@@ -117,7 +131,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
-    /// <summary>See <see cref="LeaveAloneRequired"/>.</summary>
+    /// <summary>
+    /// Makes the node stop its resources itself instead of waiting for a coordinator
+    /// (<see cref="LeaveAloneRequired"/>).
+    /// </summary>
     public void GoAlone(Effects effects)
     {
         _goesAlone = true;
@@ -159,7 +176,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// in this step.
     /// </summary>
     /// <param name="mustStay">
-    /// The node must first see the other nodes go, for a client that is stopping the cluster.
+    /// True while the node must wait for the other nodes to go first, because its client is stopping the cluster.
     /// </param>
     public bool TryFinish(bool mustStay, Effects effects)
     {
@@ -169,10 +186,14 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         var mayEnd = _mayLeave || (IsDetached && (_mayDetach || IsAlone));
         if (mustStay || !mayEnd) return false;
         HasLeft = true;
+        var detaches = !_mayLeave;
         effects.Raise(new LeftCluster
         {
-            Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !IsKnownToMajority, Restarts = Restarts,
-            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused), AwaitsSpace = AwaitsSpace,
+            Detaches = detaches,
+            KeepsWatchdog = detaches && !IsKnownToMajority,
+            Restarts = Restarts,
+            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused),
+            AwaitsSpace = AwaitsSpace,
         });
         return true;
     }

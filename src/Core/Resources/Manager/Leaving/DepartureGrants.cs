@@ -85,6 +85,7 @@ internal sealed class DepartureGrants(
         Grant(effects);
     }
 
+    /// <summary>Handles a timer of this class, or <see cref="SiteClosed"/>. Events of other views are ignored.</summary>
     public void OnTimer(Event timer, Effects effects)
     {
         if (timer is DepartureKnown known && known.View == view.Id) _drained.Due += known.Node;
@@ -113,6 +114,10 @@ internal sealed class DepartureGrants(
         }
     }
 
+    /// <summary>
+    /// Whether a node that is ready to go must still wait. As a side effect it starts what the node waits for: the
+    /// handover of votes, the warnings that the quorum is ending, or the release of the tickets.
+    /// </summary>
     private bool MustWait(NodeId node, Effects effects)
     {
         var rest = view.Members - _drained.Granted - _detached.Granted - node;
@@ -123,7 +128,8 @@ internal sealed class DepartureGrants(
         // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have
         // to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
-        if (_handover.HoldsBack(staying, staying - reports.Leaving - _warned, effects)) return true;
+        var voteHeirs = staying - reports.Leaving - _warned;
+        if (_handover.HoldsBack(staying, voteHeirs, effects)) return true;
         if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
         {
             Warn(rest - reports.Leaving - _warned, effects);
@@ -136,16 +142,19 @@ internal sealed class DepartureGrants(
 
     /// <summary>
     /// Whether the node must wait for the members that restart after a <c>QuorumEnding</c> warning. A member that has
-    /// joined since the warning has quorum together with them, and would otherwise have to leave because they do
-    /// (a-returning-node-ends-the-need-to-leave-with-the-quorum). So they restart first, while the members that leave
-    /// for longer still provide their votes.
+    /// joined since the warning has quorum together with the restarting members. If everyone left at once, it would
+    /// lose the quorum and have to leave too. So the restarting members go first, while the members that leave for
+    /// longer still provide their votes (scenario <c>a-returning-node-ends-the-need-to-leave-with-the-quorum</c>).
     /// </summary>
     /// <returns>Null if this ordering is not needed, or would not preserve the quorum.</returns>
     private bool? MustWaitForReturn(NodeId node, NodeSet rest, Effects effects)
     {
         var returning = Returning.Nodes;
         var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warned - returning;
-        if (returning.IsEmpty || staying.IsEmpty || Wins(staying) || !Wins(staying | returning)) return null;
+        if (returning.IsEmpty || staying.IsEmpty) return null;
+        var quorumDependsOnReturn = !Wins(staying) && Wins(staying | returning);
+        if (!quorumDependsOnReturn) return null;
+        // A returning node goes at once if the others keep the quorum. Otherwise it waits for those that have gone.
         if (returning.Contains(node) && Wins(rest & view.Configuration.MemberNodes)) return false;
         var awaited = returning.Contains(node) ? returning - rest - node : returning;
         return Await(awaited, effects) ? true : null;
@@ -228,6 +237,8 @@ internal sealed partial record QuorumEnding(ViewId View) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>The timer that fires one token after the coordinator has found the node detached.</summary>
 internal sealed record DetachDue(ViewId View, NodeId Node) : Alarm;
 
+/// <summary>The timer after which leaving members stop waiting for members that make no progress.</summary>
 internal sealed record DeparturesOverdue(ViewId View) : Alarm;

@@ -20,7 +20,7 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     private NodeSet? _staying;
     private ulong _calls;
 
-    /// <summary>A locked member has yet to leave, or the others are being asked whether it may.</summary>
+    /// <summary>Whether a locked member has yet to leave, or a roll call for its leave is open.</summary>
     public bool IsUnderWay => !_askedToLeave.IsEmpty || _staying is not null;
 
     /// <summary>The locked members that have not been asked to leave yet.</summary>
@@ -35,10 +35,11 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     }
 
     /// <summary>
-    /// Asks a drained locked member to leave, after a roll call has shown that the rest keep their quorum. A leave
-    /// cannot be undone, so it is decided as late as possible, and only for a lock that is known to be committed
-    /// (a-locked-node-leaves-only-when-it-runs-nothing). The roll call is needed because the view does not show which
-    /// votes will remain (a-lock-does-not-count-on-a-member-that-has-just-died).
+    /// Asks a drained locked member to leave, after a roll call has shown that the rest keep their quorum. The first
+    /// call starts the roll call, and a later one evaluates the replies. A leave cannot be undone, so it is decided as
+    /// late as possible, and only for a lock that is known to be committed (scenario
+    /// <c>a-locked-node-leaves-only-when-it-runs-nothing</c>). The roll call is needed because the view does not show
+    /// which votes will remain (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>).
     /// </summary>
     public void OnDrained(NodeId node, Effects effects)
     {
@@ -88,7 +89,7 @@ public sealed partial record MemberStays(ViewId View, ulong Number) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The answers to that roll call are too old to count.</summary>
+/// <summary>The timeout of the roll call with this number, after which its answers are too old to count.</summary>
 public sealed record RollCallOver(ulong Number) : Alarm;
 
 /// <summary>Sent by the coordinator to ask a locked member to leave.</summary>

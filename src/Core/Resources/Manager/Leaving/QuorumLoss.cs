@@ -51,7 +51,7 @@ internal sealed class QuorumLoss(ManagerView view)
     {
         Invariant.That(due.Loss <= _loss);
         if (due.Loss != _loss || _wasQuorate || !IsPolicy) return;
-        // A watchdog resets a node without quorum by itself.
+        // Only levels that cut the power count. A watchdog needs no request: it resets a node without quorum by itself.
         var level = view.Configuration.LevelsOf(view.Self)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
             .ElementAtOrDefault(due.Attempt);
@@ -64,7 +64,7 @@ internal sealed class QuorumLoss(ManagerView view)
         effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
     }
 
-    /// <summary>For the status of a partition without the cluster's quorum.</summary>
+    /// <summary>One finding for each zone whose own quorum this partition has while it lacks the cluster's.</summary>
     public IEnumerable<Finding> Findings =>
         from zone in ZoneQuorum.Of(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
         where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)

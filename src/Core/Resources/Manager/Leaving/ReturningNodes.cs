@@ -27,6 +27,7 @@ internal sealed class ReturningNodes(ManagerView view)
         effects.Send(current.Nodes, new ReturnAnnounced(current.IncarnationOf(view.Self)));
     }
 
+    /// <summary>Forgets the nodes that are back in a new incarnation, and starts the timeout for absent ones.</summary>
     public void OnView(View next, Effects effects)
     {
         _awaited.RemoveAll(each => next.IncarnationOf(each.Node) > each.Incarnation);
@@ -44,11 +45,12 @@ internal sealed class ReturningNodes(ManagerView view)
     }
 }
 
-/// <summary>That incarnation of the sender leaves, and the next one follows at once. Sent in each view.</summary>
+/// <summary>Announces that this incarnation of the sender leaves, and the next follows at once. Sent in each view.</summary>
 [Wire(7, 48), Since(FeatureLevel.AwaitedReturns)]
 internal sealed partial record ReturnAnnounced(ulong Incarnation) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>The timeout for the node to rejoin after that incarnation has left.</summary>
 internal sealed record ReturnOverdue(NodeId Node, ulong Incarnation) : Alarm;

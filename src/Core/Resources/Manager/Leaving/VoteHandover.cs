@@ -28,8 +28,8 @@ internal sealed class VoteHandover(ManagerView view)
         if (_isOverdue || view is not { Decided.Quorate: true, Quorum.Rules: { } rules }) return false;
         if (_isUnderWay) return true;
         if (rest.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
-        if (heirs == _heirs || rules.Foresee(rest).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(heirs))
-            return false;
+        if (heirs == _heirs) return false; // This handover has been tried already.
+        if (rules.Foresee(rest).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(heirs)) return false;
         if (_heirs.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
         _heirs = heirs;
         effects.Raise(new HandoverWanted(view.Id, heirs));
@@ -37,7 +37,7 @@ internal sealed class VoteHandover(ManagerView view)
         return true;
     }
 
-    /// <summary>True if the event ends the wait.</summary>
+    /// <summary>Handles the completion or the timeout of the handover. Returns true if the event ends the wait.</summary>
     public bool TryEnd(Event @event)
     {
         if (@event is HandoverDone done && done.View == view.Id) _isUnderWay = false;
@@ -47,4 +47,5 @@ internal sealed class VoteHandover(ManagerView view)
     }
 }
 
+/// <summary>The timeout of a <see cref="VoteHandover"/>, after which the leaving members go without it.</summary>
 internal sealed record HandoverOverdue(ViewId View) : Alarm;
