@@ -41,7 +41,9 @@ internal sealed class SimSites : ITicketTruth
 
     public IReadOnlyList<IRivalSite> Rivals => _rivals;
 
-    /// <summary>Whether a running node's clock is frozen, or slower than the drift that ticket leases allow for.</summary>
+    /// <summary>
+    /// Whether a running node's clock is frozen, or slower than the drift that ticket leases allow for.
+    /// </summary>
     // The clock's rate in parts per million, times the allowed drift factor in percent, is compared with 100 %.
     public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && (node.Clock.IsFrozen
         || (1_000_000 + node.Clock.DriftPpm) * (100 + ArbitratedTicket.MaxDriftPercent) < 100_000_000));

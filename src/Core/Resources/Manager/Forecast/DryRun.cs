@@ -38,7 +38,8 @@ internal sealed class DryRun : IForecastLog
             var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : start.Members;
             foreach (var node in unmanagedOn - start.Maintenance)
             foreach (var index in group.Members.Select(member => member.Index))
-                if (table[node, index] is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
+                if (table[node, index]
+                    is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
                     table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
         }
 
@@ -190,7 +191,9 @@ internal sealed class DryRun : IForecastLog
             : Before.Quorum.WouldWin(Cluster, members);
     }
 
-    /// <summary>Returns the nodes whose watchdog resets them without quorum. Poison-pill nodes are not among them.</summary>
+    /// <summary>
+    /// Returns the nodes whose watchdog resets them without quorum. Poison-pill nodes are not among them.
+    /// </summary>
     private NodeSet WithWatchdogs(NodeSet nodes) =>
         nodes.Where(node => Cluster.WatchdogOf(node) is { IsPoisonPill: false });
 

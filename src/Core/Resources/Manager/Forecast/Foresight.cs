@@ -40,7 +40,9 @@ internal static class Foresight
         };
     }
 
-    /// <summary>Returns the situation with the operators' decisions (standby, moves, bans and so on) in force.</summary>
+    /// <summary>
+    /// Returns the situation with the operators' decisions (standby, moves, bans and so on) in force.
+    /// </summary>
     public static Situation Under(OperatorState decided, in Situation now)
     {
         var groups = now.Configuration.Groups;

@@ -62,7 +62,9 @@ internal sealed class NodeLoss(
         return new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
     }
 
-    /// <summary>Merges the losses with the same diagnosis into one outage each, within the limits of a message.</summary>
+    /// <summary>
+    /// Merges the losses with the same diagnosis into one outage each, within the limits of a message.
+    /// </summary>
     private static IEnumerable<Outage> Summarize(List<Loss> losses)
     {
         var distinct = losses.Select(each => each.Why).Distinct().Take(MaxDistinct).ToList();

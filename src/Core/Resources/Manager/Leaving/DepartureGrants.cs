@@ -85,7 +85,9 @@ internal sealed class DepartureGrants(
         Grant(effects);
     }
 
-    /// <summary>Handles a timer of this class, or <see cref="SiteClosed"/>. Events of other views are ignored.</summary>
+    /// <summary>
+    /// Handles a timer of this class, or <see cref="SiteClosed"/>. Events of other views are ignored.
+    /// </summary>
     public void OnTimer(Event timer, Effects effects)
     {
         if (timer is DepartureKnown known && known.View == view.Id) _drained.Due += known.Node;

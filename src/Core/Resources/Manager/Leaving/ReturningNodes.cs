@@ -45,7 +45,9 @@ internal sealed class ReturningNodes(ManagerView view)
     }
 }
 
-/// <summary>Announces that this incarnation of the sender leaves, and the next follows at once. Sent in each view.</summary>
+/// <summary>
+/// Announces that this incarnation of the sender leaves, and the next follows at once. Sent in each view.
+/// </summary>
 [Wire(7, 48), Since(FeatureLevel.AwaitedReturns)]
 internal sealed partial record ReturnAnnounced(ulong Incarnation) : Message
 {

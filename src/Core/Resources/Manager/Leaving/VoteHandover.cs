@@ -37,7 +37,9 @@ internal sealed class VoteHandover(ManagerView view)
         return true;
     }
 
-    /// <summary>Handles the completion or the timeout of the handover. Returns true if the event ends the wait.</summary>
+    /// <summary>
+    /// Handles the completion or the timeout of the handover. Returns true if the event ends the wait.
+    /// </summary>
     public bool TryEnd(Event @event)
     {
         if (@event is HandoverDone done && done.View == view.Id) _isUnderWay = false;
