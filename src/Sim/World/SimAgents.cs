@@ -445,7 +445,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (!_world.Truth.IsActive(resource, _node.Id)) return attribute.Stopped;
         var isPromoted = ReportsPromoted(resource);
         var isConnected = cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id);
-        return attribute.WhileActive(isPromoted, isConnected);
+        return attribute.GetActiveValue(isPromoted, isConnected);
     }
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
