@@ -68,7 +68,7 @@ internal sealed class ManagerComponent : IComponent
 
     public Readiness Readiness => _readiness;
 
-    /// <summary>Whether this node was asked to leave.</summary>
+    /// <summary>Whether this node has been asked to leave the cluster.</summary>
     public bool IsLeaving => _coordinator.Departure.IsLeaving;
 
     public bool HasLeft => _coordinator.Departure.HasLeft;
@@ -253,6 +253,7 @@ internal sealed class ManagerComponent : IComponent
         }
     }
 
+    /// <summary>Handles a leaving node's announcement that it will return, or the timeout for that return.</summary>
     private void OnReturnEvent(in Input input)
     {
         _coordinator.Grants.Returning.Handle(input.From, input.Event);
@@ -271,6 +272,7 @@ internal sealed class ManagerComponent : IComponent
         _coordinator.InvalidatePlan();
     }
 
+    /// <summary>Passes any other event to the two parts that watch the events of other components.</summary>
     private void ForwardToObservers(in Input input, Effects effects)
     {
         _coordinator.Departure.Handle(input);
@@ -281,8 +283,10 @@ internal sealed class ManagerComponent : IComponent
     public void AfterStep(Instant now, Effects effects)
     {
         _coordinator.PlanIfOutdated(effects);
-        if (_disk.IsSpent && !HasLeft && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, _decisions.State.Emptied))
-            _leaveCommands.LeaveForSpace(effects);
+        var mustLeaveForSpace = _disk.IsSpent
+            && !HasLeft
+            && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, _decisions.State.Emptied);
+        if (mustLeaveForSpace) _leaveCommands.LeaveForSpace(effects);
         _leaveCommands.AnnounceReturn(effects);
         if (IsLeaving) TryFinishLeaving(effects);
         _coordinator.Moves.Advance(effects);
@@ -339,7 +343,8 @@ internal sealed class ManagerComponent : IComponent
     private void ApplyQuorum(Instant now, QuorumDecided decided, Effects effects)
     {
         var wasQuorate = _view.IsQuorate;
-        if (_view.Apply(decided))
+        var isNewView = _view.Apply(decided);
+        if (isNewView)
         {
             _decisions.Begin(effects);
             _clocks.OnView(effects);

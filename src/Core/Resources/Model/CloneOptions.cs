@@ -1,10 +1,10 @@
 namespace Ocf.Resources;
 
 /// <summary>
-/// A resource or group that runs on several nodes at once, at most one instance on each (paper 4.4; Pacemaker's
-/// anonymous clone).
+/// The options of a clone: a resource or group that runs on several nodes at once, with at most one instance on each
+/// (paper 4.4; Pacemaker's anonymous clone).
 /// </summary>
-/// <param name="Max">The most instances in the cluster (<c>clone-max</c>).</param>
+/// <param name="Max">The maximum number of instances in the cluster (<c>clone-max</c>).</param>
 /// <param name="PromotedMax">
 /// How many of them are promoted (<c>promoted-max</c>): the databases that accept writes, for instance. Zero if the
 /// agent knows no promoted role.

@@ -1,6 +1,6 @@
 namespace Ocf.Resources;
 
-/// <summary>The response to a failure, for each action of a resource.</summary>
+/// <summary>How the cluster responds when an action of a resource fails (<c>on-fail</c>), for each action.</summary>
 public sealed record FailurePolicy(
     OnFail Start = OnFail.Restart,
     OnFail Monitor = OnFail.Restart,
@@ -16,6 +16,7 @@ public sealed record FailurePolicy(
     private (string Action, OnFail Response)[] All =>
         [("start", Start), ("monitor", Monitor), ("promote", Promote), ("demote", Demote), ("stop", Stop)];
 
+    /// <summary>Whether any action has the given response.</summary>
     public bool Has(OnFail response) =>
         Start == response || Monitor == response || Promote == response || Demote == response || Stop == response;
 }

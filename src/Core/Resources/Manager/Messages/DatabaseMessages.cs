@@ -23,7 +23,7 @@ internal sealed partial record DatabaseSummary(
     [Since(FeatureLevel.FullDatabaseDisks)] bool IsFull = false,
     [Since(FeatureLevel.VerifiedRestores)] ServerPlace? UndoneInPart = null);
 
-/// <summary>The last procedure of a database.</summary>
+/// <summary>The status of a database's latest procedure: a restart, a restore, an upgrade or its undoing.</summary>
 /// <param name="Awaited">The nodes for which its stage waits.</param>
 /// <param name="Result">The result of a restore that has replaced the data.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
@@ -33,6 +33,7 @@ internal sealed partial record ProcedureSummary(
     [Max(DatabaseProcedure.MaxFailure)] string Failure,
     [Since(FeatureLevel.VerifiedRestores)] RestoreResult? Result = null)
 {
+    /// <summary>Whether the procedure is still in progress.</summary>
     public bool IsOpen => Stage < DatabaseStage.Done;
 
     /// <summary>
@@ -43,7 +44,7 @@ internal sealed partial record ProcedureSummary(
 
     public string StageWord => Stage.ToString().ToLowerInvariant();
 
-    /// <summary>Such as "upgrade to version 18".</summary>
+    /// <summary>The procedure's name for status output, such as "upgrade to version 18".</summary>
     public string Name => Goal.Task switch
     {
         DatabaseTask.Restart => "restart",
@@ -52,6 +53,7 @@ internal sealed partial record ProcedureSummary(
         _ => $"return to version {Goal.Place?.Version}",
     };
 
+    /// <summary>What the procedure is doing now, or why it failed, for status output.</summary>
     public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
     {
         DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore => $"checking the backup and its WAL on {Nodes}",
@@ -65,6 +67,7 @@ internal sealed partial record ProcedureSummary(
         _ => StageWord,
     };
 
+    /// <summary>The names of the first three awaited nodes, followed by a count of the others.</summary>
     private string Nodes =>
         string.Join(", ", Awaited.Take(3)) + (Awaited.Count > 3 ? $" and {Awaited.Count - 3} more" : "");
 }
@@ -101,6 +104,7 @@ internal sealed partial record CopySummary(
     [Since(FeatureLevel.DatabaseProcedures)] CopyJob Job = CopyJob.None,
     [Since(FeatureLevel.DatabaseProcedures)] ServerFacts? Facts = null)
 {
+    /// <summary>The state word for status output. It also covers the states that have no <c>CopyPhase</c>.</summary>
     public string State => IsIncomplete ? "incomplete" : Job switch
     {
         CopyJob.Fetch => "fetching",
@@ -109,9 +113,10 @@ internal sealed partial record CopySummary(
         _ => Phase.ToString().ToLowerInvariant(),
     };
 
+    /// <summary>Whether newly installed programs or changed settings are waiting for a restart of the server.</summary>
     public bool NeedsRestart => Facts is { HasNewPrograms: true } or { Pending.Count: > 0 };
 
-    /// <summary>What an operator should know, although the copy works.</summary>
+    /// <summary>Warnings for the operator about a copy that otherwise works.</summary>
     public IEnumerable<string> Notes
     {
         get
@@ -126,7 +131,7 @@ internal sealed partial record CopySummary(
         }
     }
 
-    /// <summary>Such as "rewinding, 40 %".</summary>
+    /// <summary>The state with its progress, if that is known, such as "rewinding, 40 %".</summary>
     public string Activity => Percent is { } done ? $"{State}, {done} %" : State;
 }
 
@@ -141,10 +146,10 @@ internal enum CopyRole
     Standby,
 }
 
-/// <summary>What a copy does.</summary>
+/// <summary>What a database copy is currently doing, as shown in the status.</summary>
 internal enum CopyPhase
 {
-    /// <summary>Its node is no member.</summary>
+    /// <summary>The copy's node is not a member of the view.</summary>
     Offline,
     Stopped,
     Starting,
@@ -164,7 +169,7 @@ internal enum CopyPhase
     /// <summary>It needs a rewind or a new copy before it can stream.</summary>
     Diverged,
 
-    /// <summary>Its data has another system identifier.</summary>
+    /// <summary>Its data has another system identifier, and so belongs to a different database.</summary>
     Foreign,
 }
 
@@ -190,10 +195,13 @@ internal static class CopyWords
     {
         var (seconds, fraction) = Math.DivRem(microseconds, 1_000_000);
         var day = new Scheduling.CivilTime(seconds);
-        return $"{day.Year:D4}-{day.Month:D2}-{day.MonthDay:D2} {seconds / 3600 % 24:D2}:{seconds / 60 % 60:D2}:"
-            + $"{seconds % 60:D2}{$".{fraction:D6}".TrimEnd('0').TrimEnd('.')}+00";
+        var time = $"{seconds / 3600 % 24:D2}:{seconds / 60 % 60:D2}:{seconds % 60:D2}";
+        // PostgreSQL omits trailing zeros, and the decimal point too if the fraction is zero.
+        var decimals = $".{fraction:D6}".TrimEnd('0').TrimEnd('.');
+        return $"{day.Year:D4}-{day.Month:D2}-{day.MonthDay:D2} {time}{decimals}+00";
     }
 
+    /// <summary>Formats a phrase that names up to eight logical replication slots.</summary>
     public static string Slots(IReadOnlyList<string> names) =>
         $"the logical slot{(names.Count == 1 ? "" : "s")} {string.Join(", ", names.Take(8))}"
         + (names.Count > 8 ? " and more" : "");

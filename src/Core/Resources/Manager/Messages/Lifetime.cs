@@ -2,13 +2,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The expiry of an operator's move or ban.</summary>
-/// <param name="Banned">The node of a ban; null for the move of the group.</param>
-/// <param name="Until">In seconds since 1970, by the clock of the node that got the command.</param>
+/// <summary>Records when an operator's move or ban expires. It is stored in the <see cref="OperatorState"/>.</summary>
+/// <param name="Banned">The banned node; null if this is the lifetime of the group's move.</param>
+/// <param name="Until">The expiry in seconds since 1970, by the clock of the node that received the command.</param>
 /// <param name="Left">
-/// The seconds that were left when it was last written. Zero if the date counts instead, as before protocol level 4.
+/// The remaining seconds when this value was last written. Zero means that the expiry date applies instead of a
+/// countdown, as it does before protocol level 4.
 /// </param>
-/// <param name="Epoch">With <paramref name="Change"/>, the number of the state in which the countdown began.</param>
+/// <param name="Epoch">
+/// With <paramref name="Change"/>, the version of the operator state in which the countdown began.
+/// </param>
 [Wire, ReleasedAt(3)]
 public readonly partial record struct Lifetime(
     [Max(WireBounds.Id)] string Group, NodeId? Banned, [Max(Lifetime.LastDate)] long Until,
@@ -18,6 +21,7 @@ public readonly partial record struct Lifetime(
     /// <summary>The last second of the year 9999, after which no status could show the date.</summary>
     internal const long LastDate = 253_402_300_799;
 
+    /// <summary>The longest lifetime: 1000 days.</summary>
     internal const long MaxSeconds = 1000 * TimeSpan.SecondsPerDay;
 
     /// <summary>

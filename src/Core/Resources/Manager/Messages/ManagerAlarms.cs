@@ -3,11 +3,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>Time for the coordinator of that view to ask again for what has not been answered.</summary>
+/// <summary>The timer after which the coordinator of the given view repeats its unanswered requests.</summary>
 public sealed record AskAgainDue(ViewId View) : Alarm;
 
-/// <summary>The timeout for nodes that were never seen to appear (<c>dc-deadtime</c>).</summary>
-/// <param name="Turn">How often nodes have been added in this incarnation.</param>
+/// <summary>The end of <c>dc-deadtime</c>, which is how long the cluster waits for nodes it has never seen.</summary>
+/// <param name="Turn">
+/// How often nodes had been added in this incarnation when the timer was set. A later addition makes the timer stale.
+/// </param>
 public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 
 /// <summary>The timer for the next moment at which a date rule may change its result.</summary>
@@ -26,10 +28,12 @@ public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 /// </summary>
 public sealed record DepartureKnown(ViewId View, NodeId Node) : Alarm;
 
-/// <summary>The <c>shutdown-lock-limit</c> of the lock with that number is over.</summary>
+/// <summary>The timer that ends the <c>shutdown-lock-limit</c> of a group's placement lock.</summary>
+/// <param name="Number">Identifies the timer, so that it cannot expire a later lock of the same group.</param>
 public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
 
-/// <summary>The timer for this node to power itself off, if the quorum loss with this number still lasts.</summary>
+/// <summary>The timer after which this node powers itself off, unless it has regained quorum.</summary>
+/// <param name="Loss">The sequence number of the quorum loss for which the timer was set.</param>
 public sealed record SelfFenceDue(long Loss, int Attempt) : Alarm;
 
 /// <summary>The timer for publishing the actions that the <see cref="ResourceHistory"/> has gathered.</summary>
@@ -54,11 +58,14 @@ public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 /// </summary>
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
 
-/// <summary>Time for the next plan of the <see cref="SurvivalSurvey"/>.</summary>
+/// <summary>The timer for computing the next plan of the <see cref="SurvivalSurvey"/>.</summary>
 internal sealed record SurveyDue : Alarm;
 
-/// <summary>A <see cref="GetSurvival"/> may have timed out.</summary>
+/// <summary>The timer for checking whether a <see cref="GetSurvival"/> request has timed out.</summary>
 internal sealed record SurvivalOverdue : Alarm;
 
-/// <summary>Time to ask the coordinator again, if the question with that number is still the last one.</summary>
+/// <summary>
+/// The timer for sending the coordinator another <see cref="SurvivalWanted"/>. It is stale unless <c>Number</c> is that
+/// of the latest request.
+/// </summary>
 internal sealed record SurvivalPollDue(long Number) : Alarm;

@@ -7,16 +7,18 @@ namespace Ocf.Resources;
 /// A member's report about itself to the coordinator of its view. Its resources are reported separately.
 /// </summary>
 /// <param name="Seen">
-/// The nodes that it has seen in a view in this incarnation, or that another node reported having seen.
+/// The nodes that the member has seen in a view in this incarnation, or that another node reported having seen.
 /// </param>
-/// <param name="Leaving">It was asked to leave, and starts nothing any more.</param>
-/// <param name="Operator">The decisions that it knows, for a coordinator whose own log may lack some.</param>
+/// <param name="Leaving">The member was asked to leave, and no longer starts resources.</param>
+/// <param name="Operator">
+/// The operator decisions that the member knows. The coordinator's own log may lack some of them.
+/// </param>
 /// <param name="IsDetaching">
-/// It is probing to find out whether it must detach, or waiting for the members to store the detach.
+/// The member is probing to find out whether it must detach, or waiting for the members to store the detach.
 /// </param>
-/// <param name="IsDetached">It is ready to end with its resources running.</param>
-/// <param name="Remembered">The nodes that its earlier incarnations have seen, and that may still run.</param>
-/// <param name="StopsCluster">It leaves because all members of this view were asked to.</param>
+/// <param name="IsDetached">The member's daemon is ready to exit and leave its resources running.</param>
+/// <param name="Remembered">The nodes that the member's earlier incarnations have seen, and that may still run.</param>
+/// <param name="StopsCluster">The member leaves as part of a shutdown of all members of this view.</param>
 [Wire(7, 0), ReleasedAt(2, 3, 4)]
 public sealed partial record MemberReport(
     ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(FeatureLevel.Detaching)] bool IsDetaching,
@@ -60,8 +62,12 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// For a command that was sent in an earlier view: the newest key that the sender knew then. Keys are evicted oldest
 /// first, so a coordinator that has this one has not evicted the command's own key.
 /// </param>
-/// <param name="Lifetime">The lifetime in seconds. Unless it is zero, it is used instead of the date.</param>
-/// <param name="IsMove">The move or ban is refused or withdrawn unless it gets the group to run as intended.</param>
+/// <param name="Lifetime">
+/// How many seconds a move or ban lasts. Unless it is zero, it is used instead of <paramref name="Until"/>.
+/// </param>
+/// <param name="IsMove">
+/// Whether the result is checked: the command is refused or withdrawn unless the group then runs as intended.
+/// </param>
 /// <param name="StopsCluster">For a leave: all members of the view get the same command.</param>
 [Wire(7, 2), ReleasedAt(2, 3, 4)]
 public sealed partial record OperatorRequest(
@@ -81,10 +87,13 @@ public sealed partial record OperatorRequest(
     [Since(FeatureLevel.CheckedMoves)] bool IsMove = false,
     [Since(FeatureLevel.OrderedShutdown)] bool StopsCluster = false) : Message
 {
+    /// <summary>The upper limit of <see cref="Seconds"/>.</summary>
     public const long MaxSeconds = 3600;
 
     public override Channel Channel => Channel.Repeated;
 
+    // Only a move or ban may have a lifetime, and then it also carries the expiry date. Of the other actions, the two
+    // kinds of switchover always set IsMove, and the rest never do.
     internal override bool IsPlausible => Action is OperatorAction.Move or OperatorAction.Ban
         ? Lifetime == 0 || Until != 0
         : Lifetime == 0 && IsMove == (Action is OperatorAction.Switchover or OperatorAction.ForcePromote);
@@ -115,7 +124,8 @@ public sealed partial record ClusterSettledWanted(ViewId View) : Message
 }
 
 /// <summary>
-/// The coordinator has nothing to do and waits for nothing: all that it had confirmed to the receiver is carried out.
+/// Answers a <see cref="ClusterSettledWanted"/>. The coordinator has nothing to do and waits for nothing, so every
+/// command that it has confirmed to the receiver has been carried out.
 /// </summary>
 [Wire(7, 10)]
 public sealed partial record ClusterSettled(ViewId View) : Message

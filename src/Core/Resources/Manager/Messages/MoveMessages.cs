@@ -3,9 +3,11 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>The sender has a move that is accepted, and wants its outcome once the cluster has settled.</summary>
+/// <summary>
+/// Asks the coordinator for the <see cref="MoveOutcome"/> of an accepted move, once the cluster has settled.
+/// </summary>
 /// <param name="Id">The id of the move's <see cref="OperatorRequest"/>.</param>
-/// <param name="IsAway">The group is to leave that node.</param>
+/// <param name="IsAway">Whether the group is to leave <paramref name="Node"/>, rather than move to it.</param>
 [Wire(7, 34), Since(FeatureLevel.CheckedMoves)]
 internal sealed partial record MoveOutcomeWanted(
     ViewId View, long Id, [Max(WireBounds.Id)] string Group, NodeId Node, bool IsAway) : Message

@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// </summary>
 public enum OperatorAction
 {
+    // The Summary of each OperatorActionKind says what the action does.
     Standby,
     Unstandby,
     Leave,
@@ -29,7 +30,7 @@ public enum OperatorAction
     ForcePromote,
 }
 
-/// <summary>What an action of an operator is about.</summary>
+/// <summary>The kind of target that an <see cref="OperatorAction"/> applies to.</summary>
 public enum OperatorSubject
 {
     Node,

@@ -12,9 +12,10 @@ namespace Ocf.Resources;
 /// <c>OperatorAction</c>, <c>OperatorRequest</c> carries one to the coordinator, and <c>OperatorState</c> stores the
 /// decisions. Each member describes itself to the coordinator in a <c>MemberReport</c>.
 /// </remarks>
-/// <param name="Summary">For the help of the command line.</param>
+/// <param name="Summary">The description that the command line's help shows.</param>
 public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject Subject, string Summary)
 {
+    /// <summary>All actions, in the order of <see cref="OperatorAction"/>.</summary>
     public static IReadOnlyList<OperatorActionKind> All { get; } =
     [
         new(OperatorAction.Standby, OperatorSubject.Node, "Move everything off a node and start nothing there")
@@ -99,11 +100,11 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         },
     ];
 
-    /// <summary>What an operator types.</summary>
+    /// <summary>The action's name on the command line.</summary>
     public string Word { get; } =
         Action == OperatorAction.ForcePromote ? "force-promote" : Action.ToString().ToLowerInvariant();
 
-    /// <summary>Whether it moves the promoted role once, and then leaves no decision in force.</summary>
+    /// <summary>Whether the action moves the promoted role once, and then leaves no decision in force.</summary>
     internal bool IsSwitchover => Action is OperatorAction.Switchover or OperatorAction.ForcePromote;
 
     /// <summary>
@@ -129,8 +130,8 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     public OperatorAction Undoes { get; init; } = Action;
 
     /// <summary>
-    /// Whether the command also accepts this id of the other kind: a group member for a command about groups, or a
-    /// group for a command about resources.
+    /// Whether the command accepts this id although it is not of the command's usual <see cref="Subject"/>. Enable and
+    /// disable also accept a member of a group. Cleanup, refresh and restart also accept a whole group.
     /// </summary>
     internal bool AlsoAccepts(string id, ClusterConfiguration cluster) => Action switch
     {
@@ -149,6 +150,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         return Action == OperatorAction.Restart ? [members[0]] : members;
     }
 
+    /// <summary>Returns the declaration of the given action.</summary>
     public static OperatorActionKind Of(OperatorAction action)
     {
         var kind = All[(int)action];

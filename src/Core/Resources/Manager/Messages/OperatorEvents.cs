@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A command of an operator, given to one node by its local client, and answered there by one
+/// An operator's command, which a local client has submitted to this node. The node answers it with exactly one
 /// <see cref="OperatorAnswer"/>.
 /// </summary>
 /// <param name="Node">The node, for the actions that concern a node.</param>
@@ -17,8 +17,8 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The id of that resource or group, which counts instead of the index: the configuration may change while the
-    /// command is on its way. Null if the index is meant.
+    /// The id of the resource or group. It takes precedence over the index, because the configuration may change while
+    /// the command is pending. If it is null, the index is used.
     /// </summary>
     public string? Subject { get; init; }
 
@@ -26,23 +26,24 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     public TimeSpan Patience { get; init; } = DefaultTimeout;
 
     /// <summary>
-    /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
+    /// Whether the answer waits until the cluster has executed the command. Otherwise the answer is sent as soon as no
+    /// crash can undo the command.
     /// </summary>
     public bool IsToBeCarriedOut { get; init; } = true;
 
     /// <summary>The idempotency key. See <see cref="OrderGiven"/>.</summary>
     public string Once { get; init; } = "";
 
-    /// <summary>See <see cref="OrderGiven"/>.</summary>
+    /// <summary>Whether an earlier attempt with the same key got no answer. See <see cref="OrderGiven"/>.</summary>
     internal bool IsRetry { get; init; }
 
     /// <summary>The command represents an <see cref="AwaitSettled"/>, and its action is never forwarded.</summary>
     internal bool OnlyWaits { get; init; }
 
-    /// <summary>It is one of the commands to leave that make up a <see cref="StopCluster"/>.</summary>
+    /// <summary>Whether this is one of the leave commands that make up a <see cref="StopCluster"/>.</summary>
     internal bool StopsCluster { get; init; }
 
-    /// <summary>It has come in a <see cref="RemovalLeaveWanted"/>.</summary>
+    /// <summary>Whether this leave is part of a node's removal (<see cref="RemovalLeaveWanted"/>).</summary>
     internal bool IsForRemoval { get; init; }
 
     /// <summary>The incarnation of the node that is to leave; zero for the first one that is found in a view.</summary>
@@ -54,10 +55,10 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }
 
-    /// <summary>See <see cref="OperatorRequest"/>.</summary>
+    /// <summary>How many seconds a move or ban lasts. Unless zero, it is used instead of <see cref="Until"/>.</summary>
     internal long Lifetime { get; init; }
 
-    /// <summary>See <see cref="OperatorRequest"/>.</summary>
+    /// <summary>Whether the command is refused or withdrawn unless the group then runs as intended.</summary>
     internal bool IsMove { get; init; }
 
     /// <summary>The lowest protocol level at which members can receive and store the command.</summary>
@@ -72,7 +73,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     }
 
     /// <summary>
-    /// The client that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.
+    /// The client call to answer. If it is null, an <see cref="OperatorAnswer"/> is raised instead.
     /// </summary>
     public ClientCall? Call { get; init; }
 }
@@ -95,9 +96,9 @@ public enum OperatorOutcome
     TakesNoKey,
 }
 
-/// <summary>Raised once for each command, on the node that was given it.</summary>
+/// <summary>The result of an <see cref="OperatorCommand"/>, raised once on the node that received it.</summary>
 /// <param name="Why">Why the command was not done, as text.</param>
-/// <param name="WasSoAlready">See <see cref="OrderAnswered"/>.</param>
+/// <param name="WasSoAlready">The command is done, and is known to have changed nothing.</param>
 public sealed record OperatorAnswer(
     OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
 
@@ -105,10 +106,12 @@ public sealed record OperatorAnswer(
 /// Reports to checkers that the coordinator executes a command with an idempotency key. If its view is out of date, the
 /// command has no effect.
 /// </summary>
-/// <param name="Epoch">The number of its view.</param>
+/// <param name="Epoch">The epoch of the coordinator's view.</param>
 public sealed record OrderTaken(string Once, ulong Epoch) : Event;
 
-/// <summary>A local client wants to see the whole cluster, answered by a <see cref="ClusterPictureTaken"/>.</summary>
+/// <summary>
+/// Requests the status of the whole cluster for a local client. A <see cref="ClusterPictureTaken"/> answers it.
+/// </summary>
 public sealed record ClusterPictureWanted : Event;
 
 /// <summary>Raised when this node knows what every member of its view runs, or has no view.</summary>
@@ -123,7 +126,7 @@ internal sealed record NodesDraining(NodeSet Nodes) : Event;
 /// <summary>
 /// Requests a forecast of what would follow if the member left for its removal. Answered by <c>RemovalForeseen</c>.
 /// </summary>
-/// <param name="IsDraining">Its resources are on their way to other nodes already.</param>
+/// <param name="IsDraining">Whether the member's resources are already moving to other nodes.</param>
 internal sealed record RemovalConsidered(NodeId Node, bool IsDraining) : Event;
 
 /// <summary>What keeps a member from leaving for its removal.</summary>
@@ -141,7 +144,8 @@ internal enum LeaveObstacle
 internal sealed record RemovalForeseen(RemovalConsidered Question, LeaveObstacle Obstacle, IReadOnlyList<string> Lost)
     : Event;
 
-/// <summary>A member is to leave for its removal. One <see cref="RemovalLeaveEnded"/> follows.</summary>
+/// <summary>Asks a member to leave so that it can be removed. One <see cref="RemovalLeaveEnded"/> follows.</summary>
 internal sealed record RemovalLeaveWanted(OperatorCommand Leave) : Event;
 
+/// <summary>The answer to a <see cref="RemovalLeaveWanted"/>.</summary>
 internal sealed record RemovalLeaveEnded(OperatorCommand Leave, OperatorOutcome Outcome, string Why) : Event;

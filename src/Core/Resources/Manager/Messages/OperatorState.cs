@@ -4,10 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>An operator's decisions about a group. For a member of a group, only <c>IsWanted</c> applies.</summary>
-/// <param name="IsWanted">Overrides its configured <c>target-role</c>; null leaves that.</param>
+/// <param name="IsWanted">Overrides the configured <c>target-role</c>; null for no override.</param>
 /// <param name="Preferred">Where the operator moved it: a score of plus infinity for that node; null for none.</param>
 /// <param name="Banned">The nodes on which it must not run.</param>
-/// <param name="IsManaged">Overrides its configured <c>is-managed</c>; null leaves that.</param>
+/// <param name="IsManaged">Overrides the configured <c>is-managed</c>; null for no override.</param>
 /// <param name="Moving">
 /// For a move that is withdrawn unless it succeeds: its target, or the banned node that the group is to leave.
 /// </param>
@@ -26,6 +26,7 @@ public readonly partial record struct GroupOverride(
     internal GroupOverride Lasting =>
         IsSwitchover ? this with { Preferred = null, Moving = null, IsSwitchover = false } : this;
 
+    /// <summary>Whether the move in progress is a ban, which moves the group off a node rather than onto one.</summary>
     internal bool IsMovingAway => Moving is { } node && Banned.Contains(node);
 }
 
@@ -61,7 +62,7 @@ public sealed partial record OperatorState(
     public static OperatorState Initial { get; } = new(
         Epoch: 0, Change: 0, NodeSet.Empty, Overrides: [], NodeSet.Empty, Taken: [], Lifetimes: []);
 
-    /// <summary>The nodes that are to run nothing.</summary>
+    /// <summary>The nodes that must run no resources, because they are on standby or locked.</summary>
     public NodeSet Emptied => Standby | Locked;
 
     internal (ulong Epoch, ulong Change) Number => (Epoch, Change);
@@ -74,6 +75,7 @@ public sealed partial record OperatorState(
     public bool IsNewerThan(OperatorState other) =>
         Epoch != other.Epoch ? Epoch > other.Epoch : Change > other.Change;
 
+    /// <summary>Whether both the group and its first member are enabled, by an override or the configuration.</summary>
     public bool IsWanted(ResourceGroup group) =>
         (WordOn(group.Id).IsWanted ?? group.Started) && IsWanted(group.Members[0]);
 
@@ -98,7 +100,7 @@ public sealed partial record OperatorState(
         return null;
     }
 
-    /// <summary>The state after a command, with the number that the coordinator of that view gives it.</summary>
+    /// <summary>Returns the state after a command, with the next version number of the given view epoch.</summary>
     /// <param name="once">The command's idempotency key; empty for none.</param>
     /// <param name="until">When a move or ban ends, in seconds since 1970; zero for never.</param>
     public OperatorState After(
@@ -110,8 +112,9 @@ public sealed partial record OperatorState(
         if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
         var next = change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
-        var replacesMove = WordOn(group).Moving is { } moving && (action is OperatorAction.Move or OperatorAction.Unmove
-            || (action == OperatorAction.Ban && node == moving));
+        var replacesMove = WordOn(group).Moving is { } moving
+            && (action is OperatorAction.Move or OperatorAction.Unmove
+                || (action == OperatorAction.Ban && node == moving));
         return replacesMove ? next.Overriding(next.WordOn(group) with { Moving = null }) : next;
     }
 
@@ -126,6 +129,7 @@ public sealed partial record OperatorState(
         var next = After(epoch, action, node, group, request.Once, request.Until);
         if (request.IsMove) next = next.Overriding(next.WordOn(group) with { Moving = node });
         if (request.Lifetime == 0) return next;
+        // The call above has appended the command's lifetime. Its countdown starts with this version of the state.
         var counted = next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
         return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), counted] };
     }
@@ -158,12 +162,12 @@ public sealed partial record OperatorState(
         return writer.Length <= MaxBytes;
     }
 
-    /// <summary>The same state with the next number of that view, and with the key of a command.</summary>
+    /// <summary>Returns this state with the next version number, and with the idempotency key recorded.</summary>
     internal OperatorState Numbered(ulong epoch, string once)
     {
         Invariant.That(!Taken.Contains(once));
-        // Never lower the epoch: views restart when all members have lost their disks
-        // (a-remote-node-outlives-the-disks-of-all-members).
+        // Never lower the epoch: view epochs start again when all members have lost their disks (scenario
+        // a-remote-node-outlives-the-disks-of-all-members).
         epoch = Math.Max(epoch, Epoch);
         var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
         if (once != "") next = next with { Taken = [.. Taken.TakeLast(MaxTaken - 1), once] };
@@ -175,11 +179,14 @@ public sealed partial record OperatorState(
 
     /// <summary>Returns the state without a move or ban and its lifetime.</summary>
     /// <param name="banned">The node of the ban; null for the move.</param>
-    internal OperatorState Without(string group, NodeId? banned) =>
-        Overriding(new Lifetime(group, banned, Until: 0).End(WordOn(group))) with
+    internal OperatorState Without(string group, NodeId? banned)
+    {
+        var remaining = new Lifetime(group, banned, Until: 0).End(WordOn(group));
+        return Overriding(remaining) with
         {
             Lifetimes = [.. Lifetimes.Where(each => (each.Group, each.Banned) != (group, banned))],
         };
+    }
 
     /// <summary>
     /// Returns the state without the decisions about deleted things, and without those that only repeat the
@@ -229,10 +236,15 @@ public sealed partial record OperatorState(
     /// <summary>
     /// Whether a decision that the current configuration makes obsolete would take effect again under the next.
     /// </summary>
-    internal bool WouldRevive(ClusterConfiguration now, ClusterConfiguration next) =>
-        Pruned(now) is { } pruned && (pruned.Pruned(next) ?? pruned) != (Pruned(next) ?? this);
+    internal bool WouldRevive(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        if (Pruned(now) is not { } pruned) return false;
+        var prunedByBoth = pruned.Pruned(next) ?? pruned;
+        var prunedByNextOnly = Pruned(next) ?? this;
+        return prunedByBoth != prunedByNextOnly;
+    }
 
-    /// <summary>Returns the operators' decisions about a group.</summary>
+    /// <summary>Returns the operators' overrides for a group, or an empty entry if there are none.</summary>
     public GroupOverride WordOn(string group)
     {
         foreach (var entry in Overrides)
@@ -242,13 +254,13 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>Returns the state with the group's entry replaced. An entry that decides nothing is removed.</summary>
-
     internal OperatorState Overriding(GroupOverride word)
     {
         Invariant.That(word.Group != "");
-        var others = Overrides.Where(entry => entry.Group != word.Group);
-        GroupOverride[] all = word is (_, null, null, null, { IsEmpty: true }) ? [.. others] : [.. others, word];
-        // No member could read a longer list.
+        var others = Overrides.Where(each => each.Group != word.Group);
+        var isEmpty = word is { IsWanted: null, Preferred: null, IsManaged: null, Banned.IsEmpty: true };
+        GroupOverride[] all = isEmpty ? [.. others] : [.. others, word];
+        // Members could not decode a longer list.
         Invariant.That(all.Length <= MaxOverrides);
         return this with { Overrides = all };
     }

@@ -20,8 +20,8 @@ namespace Ocf.Resources;
 /// the first. Empty for no key, and for a command to leave.
 /// </param>
 /// <param name="Life">
-/// Required for a command to leave: the incarnation of the member that is meant. No other incarnation of the node
-/// leaves.
+/// Required for a leave command: the incarnation of the member that is to leave. Any other incarnation of that node
+/// stays.
 /// </param>
 /// <param name="IsRetry">
 /// An earlier attempt with this key got no answer. Unless the cluster has the key, or is certain that it never carried
@@ -29,7 +29,7 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="Lifetime">The time after which a move or ban expires; zero for never.</param>
 /// <param name="IsForced">
-/// For a command to leave, clients on that node cannot veto it. A move stays in force even if it cannot happen.
+/// For a leave command: clients on that node cannot veto it. For a move: it stays in force even if it cannot happen.
 /// </param>
 /// <param name="IsForAnyLife">
 /// A command to leave that names no incarnation applies to the first one found. Never repeat such a command.
@@ -50,18 +50,29 @@ public sealed partial record OrderGiven(
     [Since(3)] bool IsForAnyLife = false,
     [Since(FeatureLevel.CheckedMoves)] bool IsMove = false) : HostedRequest
 {
+    /// <summary>The maximum length of <see cref="Subject"/>.</summary>
     public const int MaxSubject = WireBounds.Id;
 
+    /// <summary>The longest timeout that a command may have.</summary>
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string Audited => $"{OperatorActionKind.Of(Action).Word} {$"{Subject} {Node}".Trim()}".Trim()
-        + (Lifetime == TimeSpan.Zero ? "" : $" --lifetime {Lifetime.Ticks / TimeSpan.TicksPerSecond}s")
-        + (IsForced ? " --force" : "");
+    /// <summary>The command in the syntax of the command line, for the audit trail.</summary>
+    internal override string Audited
+    {
+        get
+        {
+            var word = OperatorActionKind.Of(Action).Word;
+            var arguments = $"{Subject} {Node}".Trim();
+            return $"{word} {arguments}".Trim()
+                + (Lifetime == TimeSpan.Zero ? "" : $" --lifetime {Lifetime.Ticks / TimeSpan.TicksPerSecond}s")
+                + (IsForced ? " --force" : "");
+        }
+    }
 }
 
-/// <summary>The outcome of a client's command.</summary>
+/// <summary>The answer to an <see cref="OrderGiven"/>: the outcome of the client's command.</summary>
 /// <param name="Why">A human-readable reason, if the command was not done.</param>
 /// <param name="WasSoAlready">
 /// The command is done, and is known to have changed nothing (NO_OP in SA Forum's cluster membership service). False if
@@ -81,6 +92,7 @@ public sealed partial record OrderAnswered(
     {
     }
 
+    /// <summary>Deconstructs the answer into the fields of protocol level 2.</summary>
     public void Deconstruct(out OperatorOutcome Outcome, out string Why, out bool WasSoAlready) =>
         (Outcome, Why, WasSoAlready, _, _) = this;
 

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>One step of a preview.</summary>
+/// <summary>One step in a preview, which shows an operator what a command would make the cluster do.</summary>
 /// <param name="Action">
 /// An agent's action, such as <c>start</c>, or one of these, which have no resource: <c>fence</c>, <c>stop node</c>,
 /// <c>restart node</c>, <c>reset node</c> and <c>detach node</c>. An action such as <c>later start</c> follows after
@@ -27,13 +27,14 @@ public sealed partial record PreviewStep(
     /// <summary>Only in the answer to <see cref="PreviewStop"/>.</summary>
     internal const string LeaveRunning = "leave running";
 
+    /// <summary>Converts a planned action into a step, replacing its indices with names.</summary>
     public static PreviewStep Of(PlannedAction step, ClusterConfiguration cluster) =>
         new(step.Action.Word(), cluster.Resources[step.Resource].Id, cluster.NameOf(step.Node));
 
     public override string ToString() => Resource == "" ? $"{Action} {Node}" : $"{Action} {Resource} on {Node}";
 }
 
-/// <summary>What a command would mean beyond its steps.</summary>
+/// <summary>An effect of a previewed command that its steps do not show, such as a loss of quorum.</summary>
 /// <param name="Kind">One of quorum, outage, fencing, site, clients, data and node.</param>
 /// <param name="Text">A phrase for the operator that completes the sentence "the cluster would".</param>
 /// <param name="IsHarmful">
@@ -50,7 +51,7 @@ public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] stri
 }
 
 /// <summary>
-/// Sent by the coordinator to a member that gathers reports. Lists the members that reach the witness.
+/// Lists the members that can reach the witness. The coordinator sends it to a member that gathers reports.
 /// </summary>
 [Wire(7, 39), Since(FeatureLevel.SharedClaimants)]
 internal sealed partial record WitnessClaimants(ViewId View, NodeSet Nodes) : Message

@@ -53,9 +53,11 @@ internal sealed partial record Regrouping(
     /// </summary>
     public const int MaxHeirs = 100;
 
+    /// <summary>Computes which ids of the next configuration inherit commands from ids of the previous one.</summary>
     public static Heir[] HeirsBetween(ClusterConfiguration previous, ClusterConfiguration next)
     {
         var renamed = Renames.Between(previous.Resources, next.Resources);
+        // For each resource that remains: its old group, its old id, its new id and its new group.
         var moves =
             from old in previous.Groups
             from member in old.Members
@@ -65,9 +67,11 @@ internal sealed partial record Regrouping(
         var heirs = new List<Heir>();
         foreach (var joined in moves.GroupBy(each => each.Into))
         {
+            // The new group is a merger if its members come from more than one old group.
             var isMerged = joined.DistinctBy(each => each.Group).Count() > 1;
             foreach (var (group, member, id, into) in joined)
             {
+                // If the old group has the resource's id, the resource keeps that id, and with it its own 'disable'.
                 var kindIfUnmerged = group == id ? Inheritance.Placement : Inheritance.All;
                 var kind = isMerged ? Inheritance.Limits : kindIfUnmerged;
                 heirs.Add(new(group, into, kind));
@@ -87,6 +91,7 @@ internal sealed partial record Regrouping(
         foreach (var change in all.GroupBy(each => each.Revision))
         {
             if (change.Key <= state.Followed || change.Key > cluster.Agreed.Number) continue;
+            // For the current revision, the hash excludes regroupings of a different change with the same number.
             var committed = change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == HashOf(cluster));
             state = Pass(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
         }
@@ -94,10 +99,15 @@ internal sealed partial record Regrouping(
         return state;
     }
 
-    /// <summary>FNV-1a of the ids in their order.</summary>
-    public static ulong HashOf(ClusterConfiguration cluster) => cluster.Groups
-        .SelectMany(group => $"{group.Id}={string.Join(',', group.Members.Select(member => member.Id))};")
-        .Aggregate(14695981039346656037, (hash, letter) => unchecked((hash ^ letter) * 1099511628211));
+    /// <summary>Returns the 64-bit FNV-1a hash of the ids of all groups and their members, in order.</summary>
+    public static ulong HashOf(ClusterConfiguration cluster)
+    {
+        const ulong OffsetBasis = 14695981039346656037;
+        const ulong Prime = 1099511628211;
+        return cluster.Groups
+            .SelectMany(group => $"{group.Id}={string.Join(',', group.Members.Select(member => member.Id))};")
+            .Aggregate(OffsetBasis, (hash, letter) => unchecked((hash ^ letter) * Prime));
+    }
 
     /// <summary>
     /// Copies the commands from old ids to their heirs. The old ids keep theirs until they are pruned. If two commands
@@ -110,12 +120,14 @@ internal sealed partial record Regrouping(
         {
             var passed = Restrict(before.WordOn(from), kind);
             var own = state.WordOn(to);
-            if (passed == new GroupOverride(from, null)) continue;
+            var inheritsNothing = passed == new GroupOverride(from, null);
+            if (inheritsNothing) continue;
             // A lifetime carries over only with a ban or move that the heir does not have yet.
             var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
                 ? (passed.Banned - own.Banned).Contains(node)
                 : passed.Preferred is not null && own.Preferred is null));
-            var word = (own.Preferred is null && own.Moving is null ? passed : own) with
+            var hasOwnMove = own.Preferred is not null || own.Moving is not null;
+            var word = (hasOwnMove ? own : passed) with
             {
                 Group = to, Banned = own.Banned | passed.Banned, IsWanted = Stricter(own.IsWanted, passed.IsWanted),
                 IsManaged = Stricter(own.IsManaged, passed.IsManaged),
@@ -129,8 +141,10 @@ internal sealed partial record Regrouping(
         return state;
     }
 
+    /// <summary>Returns false if either value is false. Otherwise returns true if either is true, or null.</summary>
     private static bool? Stricter(bool? one, bool? other) => one == false ? false : other ?? one;
 
+    /// <summary>Returns the part of a group's overrides that carries over with this kind of inheritance.</summary>
     private static GroupOverride Restrict(GroupOverride word, Inheritance kind) => kind switch
     {
         Inheritance.All => word,

@@ -8,12 +8,13 @@ namespace Ocf.Resources;
 /// included. The coordinator computes the answers, and caches them until the cluster changes.
 /// </summary>
 /// <param name="Timeout">
-/// After this time, what has not been computed is reported as unknown: at most a minute, and a token if zero.
+/// After this time, results that have not been computed are reported as unknown. It is at most a minute. Zero means
+/// the token timeout.
 /// </param>
 [Wire(7, 62), Since(3)]
 public sealed partial record GetSurvival(TimeSpan Timeout) : ClientRequest;
 
-/// <summary>The answer for one node.</summary>
+/// <summary>The answer to <see cref="GetSurvival"/> for one node.</summary>
 [Wire(7, 63), Since(3)]
 public sealed partial record SurvivalTold(NodeSurvival Survival) : ClientAnswer
 {
@@ -21,8 +22,8 @@ public sealed partial record SurvivalTold(NodeSurvival Survival) : ClientAnswer
 }
 
 /// <summary>What would stay down if one node failed now, and did not come back.</summary>
-/// <param name="WhyUnknown">A clause for people; empty unless the verdict is unknown.</param>
-/// <param name="Outages">Empty unless the verdict is an outage. No service is in two of them.</param>
+/// <param name="WhyUnknown">A human-readable reason; empty unless the verdict is unknown.</param>
+/// <param name="Outages">Empty unless the verdict is an outage. Each service is in at most one of them.</param>
 [Wire]
 public sealed partial record NodeSurvival(
     [Max(MemberTold.MaxName)] string Node,
@@ -47,11 +48,13 @@ public enum SurvivalVerdict
 }
 
 /// <summary>Services that would be lost for one reason. Each is a resource group, clone or single resource.</summary>
-/// <param name="Reason">A clause for people. It quotes no parameter and no output of an agent.</param>
-/// <param name="Remedy">What prevents the outage, as a clause in the imperative.</param>
-/// <param name="Services">How many there are. The lists of one node name at most 200 in all.</param>
-/// <param name="Down">The ids of those that would run in full on no node.</param>
-/// <param name="WithoutPrimary">The ids of promotable ones that would run, with no instance promoted.</param>
+/// <param name="Reason">A human-readable clause. It quotes no parameter and no output of an agent.</param>
+/// <param name="Remedy">How to prevent the outage, as a clause in the imperative.</param>
+/// <param name="Services">
+/// The number of lost services. It may exceed the length of the lists, which name at most 200 services for one node.
+/// </param>
+/// <param name="Down">The ids of the services that would not run in full on any node.</param>
+/// <param name="WithoutPrimary">The ids of promotable services that would run with no instance promoted.</param>
 [Wire]
 public sealed partial record Outage(
     OutageCause Cause,
@@ -97,8 +100,8 @@ public enum OutageCause
     Ticket,
 }
 
-/// <summary>A member asks the coordinator for the next result that it lacks.</summary>
-/// <param name="Number">Grows with each question, and is repeated in the report.</param>
+/// <summary>A member's request to the coordinator for the next <see cref="NodeSurvival"/> that it lacks.</summary>
+/// <param name="Number">The request's sequence number, which the <see cref="SurvivalReport"/> repeats.</param>
 /// <param name="Survey">The survey of which the sender has the first <paramref name="Known"/> results.</param>
 [Wire(7, 58), Since(FeatureLevel.Survival)]
 internal sealed partial record SurvivalWanted(ViewId View, long Number, long Survey, [Max(NodeSet.Capacity)] int Known)
@@ -120,17 +123,20 @@ internal sealed partial record SurvivalReport(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The coordinator wants a <see cref="ReadinessReport"/> now, and after each change in this view.</summary>
+/// <summary>
+/// The coordinator's request that a member send a <see cref="ReadinessReport"/> now, and again whenever its readiness
+/// changes in this view.
+/// </summary>
 [Wire(7, 51), Since(FeatureLevel.Survival)]
 internal sealed partial record ReadinessWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>Why the sender could not take resources over.</summary>
-/// <param name="LacksLease">Its watchdog is not being fed.</param>
-/// <param name="LacksStorage">It is not unfenced.</param>
-/// <param name="LacksVote">The witness answers it, and would refuse its claim.</param>
+/// <summary>A member's report to the coordinator of what would keep it from taking over resources.</summary>
+/// <param name="LacksLease">The member's watchdog is not being fed.</param>
+/// <param name="LacksStorage">The member has not been unfenced.</param>
+/// <param name="LacksVote">The witness answers the member, but would refuse its claim to the vote.</param>
 [Wire(7, 52), Since(FeatureLevel.Survival)]
 internal sealed partial record ReadinessReport(
     ViewId View, bool LacksLease, bool LacksStorage, [Since(FeatureLevel.MemberWarnings)] bool LacksVote = false)

@@ -93,6 +93,7 @@ internal sealed class ClockComparison(ManagerView view)
     private void OnClockRequest(ClockWanted request, Effects effects)
     {
         _offsets.Clear();
+        // The wire format has no negative numbers here, so each offset is split into Ahead and Behind.
         foreach (var each in request.Offsets) _offsets[each.Node] = each.Ahead - each.Behind;
         // A component cannot read the wall clock, but the host sets the date on a DatedAlarm when it fires.
         effects.After(TimeSpan.Zero, new ClockReadDue(request.View, request.Round));
@@ -104,6 +105,7 @@ internal sealed class ClockComparison(ManagerView view)
         effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
     }
 
+    /// <summary>On the head of the view: asks the other members for their clocks, and sends the known offsets.</summary>
     private void Ask(Instant now, long date, Effects effects)
     {
         if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;
@@ -129,14 +131,19 @@ internal sealed class ClockComparison(ManagerView view)
     }
 }
 
-/// <summary>From now on this node compares the clocks whenever it heads a view.</summary>
+/// <summary>Enables the comparison: from now on this node compares the clocks whenever it heads a view.</summary>
 internal sealed record ClockComparisonWanted : Event;
 
+/// <summary>The timer for the next round. It is stale unless <c>After</c> is the number of the current round.</summary>
 internal sealed record ClockRoundDue(long After) : DatedAlarm;
 
+/// <summary>A timer without delay, by which a member reads its wall clock to answer a request.</summary>
 internal sealed record ClockReadDue(ViewId View, long Round) : DatedAlarm;
 
-/// <summary>By how many seconds the wall clock of a node differs from that of the head of its view.</summary>
+/// <summary>
+/// By how many seconds the wall clock of a node differs from that of the head of its view. At most one of <c>Ahead</c>
+/// and <c>Behind</c> is above zero.
+/// </summary>
 [Wire]
 internal readonly partial record struct ClockOffset(
     NodeId Node, [Max(Lifetime.LastDate)] long Ahead, [Max(Lifetime.LastDate)] long Behind);

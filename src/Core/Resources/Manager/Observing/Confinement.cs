@@ -15,13 +15,13 @@ internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSe
 }
 
 /// <summary>
-/// Which nodes are known to run no resource of another zone (paper 4.4.5). A zone recovers its own resources without
-/// waiting for these, whose fence devices may be lost with their site.
+/// Tracks the confined nodes: those known to run no resource of another zone (paper 4.4.5). A zone recovers its own
+/// resources without waiting for confined nodes to be fenced, because their fence devices may be lost with their site.
 /// </summary>
 /// <remarks>
-/// The configuration alone does not prove it: a resource may have got its scope while it ran elsewhere. Once a node has
-/// reported all such resources stopped, only another revision can start one there. Members keep a copy, because the
-/// coordinator may be lost with that site.
+/// The configuration alone does not prove confinement, because a resource may have been given its scope while it ran
+/// elsewhere. Once a node has reported all such resources stopped, only a new revision can start one there. Members
+/// keep a copy of the set, because the coordinator may be lost with a site.
 /// </remarks>
 internal sealed class Confinement(ManagerView view)
 {
@@ -32,6 +32,7 @@ internal sealed class Confinement(ManagerView view)
     private ulong _newest;
     private NodeSet _behind;
 
+    /// <summary>The confined nodes. The head of the view trusts none until its set is known to be current.</summary>
     public NodeSet Nodes => !view.IsHead || IsCurrent ? _nodes : NodeSet.Empty;
 
     /// <summary>
@@ -46,10 +47,11 @@ internal sealed class Confinement(ManagerView view)
         view.Current is { Level: >= FeatureLevel.Confinement }
         && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
 
-    /// <summary>Whether each resource with a scope had the same nodes before the change.</summary>
+    /// <summary>Whether each resource with a <c>quorum-scope</c> had the same nodes in scope before the change.</summary>
     public static bool Outlasts(ClusterConfiguration previous, ClusterConfiguration next) =>
         !ScopesOf(next).Except(ScopesOf(previous)).Any();
 
+    /// <summary>Resets the state of the previous view.</summary>
     public void Begin()
     {
         _reported = NodeSet.Empty;
@@ -66,6 +68,7 @@ internal sealed class Confinement(ManagerView view)
         Report(effects);
     }
 
+    /// <summary>Sends this node's revision and its copy of the set to the coordinator.</summary>
     public void Report(Effects effects)
     {
         if (IsInUse) effects.Send(view.Coordinator, new ConfinedNodes(view.Id, Revision, _nodes));

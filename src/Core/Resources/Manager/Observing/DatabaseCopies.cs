@@ -22,9 +22,10 @@ internal sealed class DatabaseCopies(
 
     public string Id => resource.Id;
 
+    /// <summary>The nodes that are configured to hold a copy.</summary>
     public NodeSet Nodes => Settings.NodesIn(cluster);
 
-    /// <summary>The nodes whose copies would answer an election.</summary>
+    /// <summary>The members on which the instance runs, and whose copies would therefore answer an election.</summary>
     public NodeSet Present => (members & Nodes).Where(node => stateOn(node) is
         ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
 
@@ -32,16 +33,24 @@ internal sealed class DatabaseCopies(
 
     public NodeSet Promoting => Present.Where(node => stateOn(node) == ResourceState.Promoting);
 
+    /// <summary>The nodes for which the current stage of the procedure waits.</summary>
     public NodeSet Awaited => ProcedureRules.Awaited(state, Nodes, members) & cluster.AllNodes;
 
-    public ProcedureSummary? Procedure => state.Record.Procedure is { } last
-        ? new(
-            last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
-            state.Record.Restored is { } restored && restored.Procedure.Id == last.Id ? restored.Result : null)
-        : null;
+    /// <summary>The status of the latest procedure; null if there is none.</summary>
+    public ProcedureSummary? Procedure
+    {
+        get
+        {
+            if (state.Record.Procedure is not { } last) return null;
+            return new(
+                last.Id, last.Goal, last.Stage, Awaited.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
+                state.Record.Restored is { } restored && restored.Procedure.Id == last.Id ? restored.Result : null);
+        }
+    }
 
     /// <summary>
-    /// Where the data is, if the undoing of an upgrade was cancelled after it had set the old version's parameters.
+    /// The location of the data if the undoing of an upgrade was cancelled after it had set the old version's
+    /// parameters; otherwise null.
     /// </summary>
     public ServerPlace? UndoneInPart =>
         state.Record is { Former: { } previous, Procedure: not { IsOpen: true } } && IsConfiguredFor(previous.Place)
@@ -61,10 +70,16 @@ internal sealed class DatabaseCopies(
         _ => null,
     };
 
-    private LocalCopy? Primary => isCurrent && state.Serving is { Node: var node } report && members.Contains(node)
-        && stateOn(node) is ResourceState.Promoted or ResourceState.Unknown
-            ? report.Copy
-            : null;
+    /// <summary>The serving primary's report; null if there is none, or if this node's state may be outdated.</summary>
+    private LocalCopy? Primary
+    {
+        get
+        {
+            if (!isCurrent || state.Serving is not { Node: var node } report) return null;
+            if (!members.Contains(node)) return null;
+            return stateOn(node) is ResourceState.Promoted or ResourceState.Unknown ? report.Copy : null;
+        }
+    }
 
     /// <summary>
     /// Returns the copies of the group's database, or null if no member of the group uses Ocf's own agent.
@@ -86,9 +101,11 @@ internal sealed class DatabaseCopies(
         CannotFlush: Primary is { CannotFlush: true }, IsUnreachable: Primary is { IsUnreachable: true },
         Procedure: Procedure, IsFull: Primary is { Room: DiskRoom.Full }, UndoneInPart: UndoneInPart);
 
+    /// <summary>Whether the resource's version parameter names the version of the given server location.</summary>
     public bool IsConfiguredFor(ServerPlace place) =>
         DatabaseSettings.ParametersOf(resource)(ServerPlace.VersionKey) == $"{place.Version}";
 
+    /// <summary>Builds the status of the copy on the given node.</summary>
     public CopySummary On(NodeId node)
     {
         var copy = CopyOn(node);
@@ -104,9 +121,8 @@ internal sealed class DatabaseCopies(
         };
         var end = copy.Data == CopyData.Whole ? copy.Position : default;
         var runs = phase is not (CopyPhase.Offline or CopyPhase.Stopped);
-        var fault = !runs ? ""
-            : copy.Fault == "" && phase == CopyPhase.Streaming && !copy.IsSource ? "it admits no session"
-            : copy.Fault;
+        var fault = runs ? copy.Fault : "";
+        if (fault == "" && phase == CopyPhase.Streaming && !copy.IsSource) fault = "it admits no session";
         return new CopySummary(
             cluster.NameOf(node), role, phase, end.Timeline, end.Lsn,
             phase == CopyPhase.Streaming ? state.LagOf(node) : null,

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class DateRules(ClusterConfiguration configuration)
 {
-    /// <summary>A step of the wall clock is noticed within this many seconds.</summary>
+    /// <summary>The wall clock is read at least this often, so that a jump of the clock is noticed.</summary>
     public const long RecheckSeconds = 10;
 
     private Rule[] _rules = RulesOf(configuration);
@@ -30,6 +30,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     {
         if (_rules.Length == 0) return false;
         Invariant.That(Date <= _nextChange);
+        // A date before the last one means that the clock was set back.
         var isNew = date < Date || date >= _nextChange;
         if (isNew)
         {
@@ -37,7 +38,8 @@ internal sealed class DateRules(ClusterConfiguration configuration)
             _nextChange = NextChangeAfter(date);
         }
         Invariant.That(_nextChange > date); // Otherwise the timer would fire endlessly.
-        effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue(_changes));
+        var nextReading = Math.Min(_nextChange, date + RecheckSeconds);
+        effects.After(TimeSpan.FromSeconds(nextReading - date), new DateDue(_changes));
         return isNew;
     }
 

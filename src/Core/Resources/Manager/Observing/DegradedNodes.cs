@@ -20,6 +20,7 @@ internal sealed class DegradedNodes(ManagerView view)
     private long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
 
+    /// <summary>The degraded nodes; empty if the configuration turns handover off.</summary>
     public NodeSet Nodes
     {
         get => Handover > TimeSpan.Zero ? field & view.Configuration.AllNodes : NodeSet.Empty;
@@ -31,16 +32,18 @@ internal sealed class DegradedNodes(ManagerView view)
     /// </summary>
     private TimeSpan Handover => view.Configuration.Properties.SickNodeHandover;
 
+    /// <summary>Updates which nodes show symptoms, and starts a timer for each node whose condition changed.</summary>
     public void OnHeard(Connectivity contacts, Effects effects)
     {
         Invariant.That(contacts.Self == view.Self);
         var found = Handover > TimeSpan.Zero ? contacts.SlowDisks | WithOtherSymptoms(contacts) : NodeSet.Empty;
         // If all nodes have symptoms, blame none. Otherwise resources would leave the node that noticed first
-        // (no-resource-moves-when-all-disks-are-slow).
+        // (scenario no-resource-moves-when-all-disks-are-slow).
         if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
         found &= view.Configuration.AllNodes; // Liveness may have yet to learn of a removal.
         found.MakeRoomIn(ref _changes);
-        foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
+        var changedNodes = (found - _withSymptoms) | (_withSymptoms - found);
+        foreach (var node in changedNodes)
         {
             var wait = found.Contains(node) ? Handover : new TimeSpan(RecoveryFactor * Handover.Ticks);
             _changes[node.Index]++;
@@ -74,7 +77,8 @@ internal sealed class DegradedNodes(ManagerView view)
         foreach (var node in heard)
         {
             var doubted = contacts.BadLinksOf(node, heard, heard);
-            if (doubted.Count > 1 && 2 * doubted.Count >= heard.Count) bad += node;
+            var hasManyBadLinks = doubted.Count > 1 && 2 * doubted.Count >= heard.Count;
+            if (hasManyBadLinks) bad += node;
             if (contacts.Said[node.Index].HasSlowProcessor) bad += node;
         }
 

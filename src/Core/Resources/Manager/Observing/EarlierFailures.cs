@@ -16,7 +16,7 @@ internal sealed class EarlierFailures(ClusterConfiguration configuration)
     /// <summary>The banned nodes, indexed by resource. Each change creates a new list.</summary>
     public IReadOnlyList<NodeSet> Bans { get; private set; } = new NodeSet[configuration.Resources.Count];
 
-    /// <returns>True if the bans have changed.</returns>
+    /// <summary>Updates the bans from the failure attributes. Returns true if the bans have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         if (changed.IsWhole) Array.Clear(_bans);

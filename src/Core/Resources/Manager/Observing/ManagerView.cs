@@ -21,7 +21,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     // a-single-node-recovers-resources-while-its-new-peer-is-away).
     private ulong? _soleVotes;
 
-    /// <summary>The hash of the configuration.</summary>
+    /// <summary>The hash of the configuration's settings, which is compared with the hash in node reports.</summary>
     public ulong Settings { get; private set; } = SettingList.Of(configuration).Hash;
 
     /// <summary>
@@ -29,9 +29,10 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// </summary>
     public bool IsOutdated { get; private set; }
 
-    /// <summary>Null until the first view of this incarnation.</summary>
+    /// <summary>The latest quorum decision; null until the first view of this incarnation.</summary>
     public QuorumDecided? Decided { get; private set; }
 
+    /// <summary>The quorum rules and witness contacts, from which the effect of a departure is predicted.</summary>
     public QuorumForecast Quorum { get; private set; }
 
     public KnownStandings Standings { get; } = new();
@@ -40,7 +41,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
 
     public NodeId Self => self;
 
-    /// <summary>Null until the first view of this incarnation.</summary>
+    /// <summary>The current view; null until the first view of this incarnation.</summary>
     public View? Current { get; private set; }
 
     /// <summary>The id of the current view; <see cref="ViewId.None"/> before the first.</summary>
@@ -52,10 +53,10 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// <summary>The view may act: it has quorum, or <c>no-quorum-policy</c> says that none is needed.</summary>
     public bool IsQuorate { get; private set; }
 
-    /// <summary>This node is the oldest member, to which the others report.</summary>
+    /// <summary>Whether this node is the oldest member, to which the others report even without quorum.</summary>
     public bool IsHead => Current is not null && Current.Coordinator == self;
 
-    /// <summary>This node decides for the others now.</summary>
+    /// <summary>Whether this node heads a view that may act, and therefore plans for the cluster.</summary>
     public bool IsCoordinator => IsQuorate && IsHead;
 
     public NodeSet Members => Current?.Nodes ?? NodeSet.Empty;
@@ -69,10 +70,13 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Decided = decided;
         Current = decided.View;
         Standings.OnView(Current);
-        if (isNew) Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
-        // A view can be outdated from its start: once all members use the same votes, an administrator may change them
-        // again.
-        if (isNew) IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
+        if (isNew)
+        {
+            Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
+            // A view can be outdated from its start: once all members use the same votes, an administrator may change
+            // them again.
+            IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
+        }
         IsQuorate = Authority.MayManage(decided.Quorate, configuration);
         return isNew;
     }
@@ -89,6 +93,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         return Quorum != before;
     }
 
+    /// <summary>Switches to a new configuration, and decides whether the current view remains valid under it.</summary>
     public void Apply(ClusterConfiguration next)
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
@@ -98,7 +103,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasVotesOf(Current);
     }
 
-    /// <summary>Whether the sender of the report means the same resources as this node.</summary>
+    /// <summary>Whether the report's sender has a compatible configuration, so that both mean the same resources.</summary>
     public bool Understands(NodeReport report) =>
         !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, Settings));
 
@@ -117,5 +122,6 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// </summary>
     public bool IsReportFor(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
 
+    /// <summary>Whether the view was formed with a vote configuration that is still valid.</summary>
     private bool HasVotesOf(View view) => view.Votes == VoteChange.HashOf(configuration) || view.Votes == _soleVotes;
 }

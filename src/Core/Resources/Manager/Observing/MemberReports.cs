@@ -27,7 +27,7 @@ internal sealed class MemberReports(ManagerView view)
 
     public ReportedOrphans Orphans { get; } = new();
 
-    /// <summary>Nodes with which some member shared a view, or heard of one that did, since it started.</summary>
+    /// <summary>The nodes that some member has seen in a view since it started, or has learned were seen.</summary>
     public NodeSet Seen { get; private set; }
 
     /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>
@@ -51,6 +51,7 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
     public NodeSet Reported => _resourcesReported & _membersReported;
 
+    /// <summary>Whether every member of the current view has reported in full.</summary>
     public bool AreComplete => view.Current is not null && Reported.Contains(view.Members);
 
     /// <summary>Discards the reports of the previous view, because only reports sent in the new view count.</summary>
@@ -94,7 +95,9 @@ internal sealed class MemberReports(ManagerView view)
     public bool IsNextPart(NodeId from, NodeReport report)
     {
         var follows = report.First == 0 || report.First == _reportedUpTo[from.Index];
-        return follows && view.Understands(report) && !_revoking.Nodes.Contains(from)
+        return follows
+            && view.Understands(report)
+            && !_revoking.Nodes.Contains(from)
             && Orphans.HasListFor(from, report)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }

@@ -5,13 +5,17 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides when a node that dropped out of the view counts as missed, and may be fenced. Fencing waits for a grace
-/// period, because membership often passes through a short transitional view, and a node whose heartbeats still reach a
-/// member will probably rejoin. A silent node is missed as soon as the view has lasted for two <c>join</c> intervals. A
-/// node that is still heard gets a longer timeout.
+/// Decides when a node that dropped out of the view may be fenced. Fencing waits for a grace period, because membership
+/// often passes through a short transitional view, and a node whose heartbeats still reach a member will probably
+/// rejoin. A silent node gets a short grace period, until the view has lasted for two <c>join</c> intervals. A node
+/// that is still heard gets a long one. A node whose grace period has expired is called missed.
 /// </summary>
 internal sealed class MissingNodes(ManagerView view)
 {
+    // The factors by which a slow disk and bad links lengthen the long grace period.
+    private const int SlowDiskGraceFactor = 2;
+    private const int BadLinksGraceFactor = 4;
+
     // Who hears whom, as last reported by liveness; null before the first report.
     private Connectivity? _contacts;
     private NodeSet _heard;
@@ -19,6 +23,8 @@ internal sealed class MissingNodes(ManagerView view)
     // Nodes that never count as missed: those whose restart is awaited, and those that are being removed.
     private NodeSet _restarting;
     private NodeSet _dismissed;
+
+    // Whether the other node of a pair is known off, and its remote nodes are expected to attach to this node.
     private bool _isPeerOff;
 
     // Whether the short grace period (for silent nodes) and the long one (for heard nodes) have expired in this view.
@@ -85,8 +91,9 @@ internal sealed class MissingNodes(ManagerView view)
         // A node with a slow disk is left out at first, and must persist a promise before it can rejoin.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
         _waitsForBadLinks = HasMemberWithBadLinks();
-        var factorWithGoodLinks = isSlow ? 2 : 1;
-        var timeout = (_waitsForBadLinks ? 4 : factorWithGoodLinks) * timing.Patience;
+        var factorWithGoodLinks = isSlow ? SlowDiskGraceFactor : 1;
+        var factor = _waitsForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
+        var timeout = factor * timing.Patience;
         effects.After(timeout, new ViewLasted(begun.Id, IsPatienceOver: true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
@@ -102,8 +109,8 @@ internal sealed class MissingNodes(ManagerView view)
     }
 
     /// <summary>
-    /// An added node gets <c>dc-deadtime</c> from the next view with quorum on, as each node does at the first start
-    /// (an-added-node-that-never-shows-up-is-fenced).
+    /// Restarts <c>dc-deadtime</c> if nodes were added. It runs from the next quorate view on, as it does at the first
+    /// start (scenario <c>an-added-node-that-never-shows-up-is-fenced</c>).
     /// </summary>
     public void OnReconfigured(NodeSet previousNodes)
     {
@@ -201,12 +208,14 @@ internal sealed class MissingNodes(ManagerView view)
             // hear this member. Ignore those that hear no member at all (scenario
             // a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
             bad |= _contacts.DeafTo(NodeSet.Of(member), heard - member) - _contacts.DeafTo(view.Members, heard);
-            if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
+            var hasMostlyBadLinks = bad.Count > 1 && 2 * bad.Count > heard.Count;
+            if (hasMostlyBadLinks) return true;
         }
 
         return false;
     }
 
+    /// <summary>Handles the end of a grace period. Returns true if that ends <see cref="IsRegrouping"/>.</summary>
     private bool OnViewLasted(Instant now, ViewLasted lasted, Effects effects)
     {
         Invariant.That(lasted.View.CompareTo(view.Id) <= 0);
@@ -214,9 +223,9 @@ internal sealed class MissingNodes(ManagerView view)
         _hasLasted = true;
         if (lasted.IsPatienceOver && !_waitsForBadLinks && HasMemberWithBadLinks())
         {
-            // The bad links were detected after the view began, so extend the timeout now by three more periods.
+            // The bad links were detected after the view began, so extend the timeout now by the remaining periods.
             _waitsForBadLinks = true;
-            effects.After(3 * view.Configuration.Timing.Patience, lasted);
+            effects.After((BadLinksGraceFactor - 1) * view.Configuration.Timing.Patience, lasted);
             return false;
         }
 
@@ -255,7 +264,8 @@ internal sealed class MissingNodes(ManagerView view)
         var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
         if (Missed.Contains(lost)) return false;
         var silent = lost - _heard - (_contacts?.Returning ?? NodeSet.Empty);
-        var missed = Missed | (_hasTimedOut && !HasMemberMovedOn() ? lost : silent);
+        var isWaitOver = _hasTimedOut && !HasMemberMovedOn();
+        var missed = Missed | (isWaitOver ? lost : silent);
         Invariant.That(!missed.Overlaps(view.Members));
         if (missed == Missed) return false;
         Missed = missed;
@@ -276,6 +286,7 @@ internal sealed class MissingNodes(ManagerView view)
         return false;
     }
 
+    /// <summary>Restarts the long grace period for the given nodes. Returns true if a new period has begun.</summary>
     private bool ExtendGrace(Instant now, NodeSet back, Effects effects)
     {
         Missed -= back;

@@ -27,12 +27,16 @@ internal sealed class OwnDisk
         "free some space");
 
     private DiskMeasured? _last;
+
+    // How often the disk has become full. A FullDiskKnown timer with an older count is stale.
     private long _fillings;
+
+    // Whether the peers have had time to measure their disks since this one became full.
     private bool _isKnown;
 
     public DiskLevel Level { get; private set; }
 
-    /// <summary>Null while the disk has room.</summary>
+    /// <summary>The warning about this node's disk; null while the disk has room.</summary>
     public Finding? Shortage => (Level, _last) switch
     {
         (DiskLevel.Roomy, _) or (_, null) => null,
@@ -54,6 +58,7 @@ internal sealed class OwnDisk
     /// </summary>
     public static bool CanBeSpared(ManagerView view, NodeSet full, NodeSet standby)
     {
+        // The other members, without those that have a full disk and a higher number than this node.
         var heirs = view.Members - view.Self - (full - NodeSet.FirstNodes(view.Self.Index));
         return view.IsQuorate && !standby.Contains(heirs)
             && view.Quorum.WouldWinAfterLeave(view.Configuration, heirs & view.Configuration.MemberNodes);
@@ -63,11 +68,13 @@ internal sealed class OwnDisk
 
     public void OnMeasured(DiskMeasured measured, Effects effects)
     {
-        var before = (Level, _last?.HasReserve ?? true);
+        var previousLevel = Level;
+        var hadReserve = _last?.HasReserve ?? true;
         Level = measured.After(Level);
         _last = measured;
-        if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
-        if (Level != DiskLevel.Full || before.Level == DiskLevel.Full) return;
+        var hasChanged = Level != previousLevel || measured.HasReserve != hadReserve;
+        if (hasChanged) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
+        if (Level != DiskLevel.Full || previousLevel == DiskLevel.Full) return;
         _isKnown = false;
         _fillings++;
         effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(_fillings));

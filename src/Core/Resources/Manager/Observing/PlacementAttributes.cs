@@ -25,11 +25,11 @@ internal sealed class PlacementAttributes(ClusterConfiguration configuration, Pl
 
     public ShortDisks Disks { get; } = new(configuration, previous?.Disks);
 
-    /// <returns>True if anything that affects placement has changed.</returns>
+    /// <summary>Applies changed attributes. Returns true if anything that affects placement has changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
-        // The operator does not short-circuit, because every part must see the change.
+        // The | operator does not short-circuit. That is intended, because every part must see the change.
         return Scores.Apply(changed) | Facts.Apply(changed) | Tickets.Apply(changed) | Failures.Apply(changed)
             | Locks.Apply(changed) | Disks.Apply(changed);
     }

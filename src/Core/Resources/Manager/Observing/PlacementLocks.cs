@@ -5,8 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Keeps each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
-/// locks, and plans by those that the state has.
+/// Stores each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
+/// locks, but plans only with the locks that the replicated state already contains.
 /// </summary>
 /// <param name="previous">
 /// The instance for the previous configuration in this incarnation, whose timers may still fire.
@@ -23,7 +23,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
 
     public IReadOnlyList<PlacementLock> All { get; private set; } = [];
 
-    /// <returns>False if no lock has changed.</returns>
+    /// <summary>Updates the locks from changed attributes. Returns true if a lock may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         var isNew = changed.IsWhole && _entries is not null;
@@ -51,6 +51,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         if (_entries is null || limit == TimeSpan.Zero) return;
         foreach (var (group, entry) in _entries)
         {
+            // Only a lock that names a node expires, and it needs only one timer.
             if (entry is not { Number: 0, Lock.Node: not null }) continue;
             Invariant.That(!entry.IsExpired);
             entry.Number = ++_lastNumber;
@@ -58,7 +59,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         }
     }
 
-    /// <returns>False if that lock is gone.</returns>
+    /// <summary>Marks a lock as expired. Returns false if the timer's lock no longer exists.</summary>
     public bool OnExpired(ShutdownLockExpired expired)
     {
         Invariant.That(expired.Number <= _lastNumber);
@@ -74,8 +75,11 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         Invariant.That(situation.Quorate);
         if (!situation.KnowsState || situation.Reported != situation.Members) return;
         for (var i = 0; i < configuration.Groups.Count; i++)
-            if (PlacementLock.MissingFor(configuration.Groups[i], situation) is { } missing)
-                Write(configuration.Groups[i].Id, missing.Node is { } at ? configuration.NameOf(at) : NoNode, effects);
+        {
+            if (PlacementLock.MissingFor(configuration.Groups[i], situation) is not { } missing) continue;
+            var value = missing.Node is { } at ? configuration.NameOf(at) : NoNode;
+            Write(configuration.Groups[i].Id, value, effects);
+        }
         if (_entries is null) return;
         foreach (var (group, entry) in _entries)
             if (HasEnded(entry, situation, fenced))
@@ -103,6 +107,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// </summary>
     private bool HasEnded(Entry entry, in Situation situation, NodeSet fenced)
     {
+        // A lock without a node does not end here. An entry without a valid lock is always removed.
         if (entry.Lock is not { Node: { } node } held) return entry.Lock is null;
         Invariant.That(configuration.Properties.ShutdownLock);
         if (!situation.Members.Contains(node)) return entry.IsExpired || fenced.Contains(node);
@@ -126,7 +131,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         return isMeant && group.CloneOptions is null ? new PlacementLock(index, node) : null;
     }
 
-    /// <param name="value">Null removes the lock.</param>
+    /// <summary>Submits a change of a group's lock, unless one is pending. A null value removes the lock.</summary>
     private void Write(string group, string? value, Effects effects)
     {
         Invariant.That(value is not null || Entries.ContainsKey(group));
@@ -138,9 +143,10 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         if (entry.IsChanging) return;
         entry.IsChanging = true;
         var key = new AttributeName(Scope, group, "node").Key;
-        effects.Raise(new ComponentCommand(StateCommand.Of(value is null
+        var action = value is null
             ? new StateAction(StateActionKind.Remove, key)
-            : new StateAction(StateActionKind.Set, key, value))));
+            : new StateAction(StateActionKind.Set, key, value);
+        effects.Raise(new ComponentCommand(StateCommand.Of(action)));
     }
 
     private sealed class Entry

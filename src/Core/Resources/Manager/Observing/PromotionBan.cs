@@ -3,9 +3,9 @@ using Ocf.Groups;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A constraint that keeps the promoted role of a clone off all nodes but some, as DRBD's fence-peer handler sets it
-/// for outdated replicas. It is an attribute, so it needs no revision of the configuration, and like a promotion score
-/// it is current before anything is promoted.
+/// A constraint that allows the promoted role of a clone only on the <c>Exempt</c> nodes. DRBD's fence-peer handler
+/// sets one to keep outdated replicas from being promoted. It is stored as an attribute, so it needs no new revision of
+/// the configuration, and like a promotion score it is up to date before anything is promoted.
 /// </summary>
 /// <param name="Source">The constraint's original text, which its author expects to read back unchanged.</param>
 internal sealed record PromotionBan(string Group, string Id, IReadOnlyList<string> Exempt, string Source)
@@ -14,6 +14,7 @@ internal sealed record PromotionBan(string Group, string Id, IReadOnlyList<strin
 
     public AttributeName Name => new(Scope, Group, Id);
 
+    /// <summary>The attribute's value: the exempt nodes on the first line, followed by the original text.</summary>
     public string Value => $"{string.Join(' ', Exempt)}\n{Source}";
 
     /// <summary>Parses the attribute, or returns null if it is not a promotion ban.</summary>

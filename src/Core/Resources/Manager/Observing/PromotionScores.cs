@@ -9,9 +9,9 @@ namespace Ocf.Resources;
 /// their node.
 /// </summary>
 /// <remarks>
-/// A score may be older than what is known of the data. It outlasts an absence of its node, during which the agent
-/// <c>pgsql</c> changes only the data status, and a standby may derive it from an outdated copy of that status. So the
-/// committed status overrules it (a-standby-that-was-cut-off-is-not-promoted-by-its-old-score).
+/// A score may be outdated. It survives an absence of its node, during which the <c>pgsql</c> agent changes only the
+/// data status attribute, and a standby may compute its score from an outdated copy of that status. The committed data
+/// status therefore overrules the score (scenario <c>a-standby-that-was-cut-off-is-not-promoted-by-its-old-score</c>).
 /// </remarks>
 internal sealed class PromotionScores(ClusterConfiguration configuration)
 {
@@ -37,7 +37,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// <inheritdoc cref="Situation.Databases"/>
     public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = NoEntries(configuration, generation: 0);
 
-    /// <summary>The attributes from which the score of that instance follows.</summary>
+    /// <summary>Returns the names of the attributes that determine the score of a resource on a node.</summary>
     public static AttributeName[] NamesOf(string node, string resource) =>
     [
         AttributeName.PromotionScore(node, resource),
@@ -61,6 +61,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         return ApplyDatabases(changed) | isNew;
     }
 
+    /// <summary>Creates an empty state for each database, by resource index. Returns null if there is none.</summary>
     private static DatabaseState?[]? NoEntries(ClusterConfiguration cluster, ulong generation) =>
         cluster.Resources.Any(each => each.IsDatabase)
             ? [.. cluster.Resources.Select(each => each.IsDatabase ? DatabaseState.In(generation) : null)]
@@ -92,28 +93,31 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         return true;
     }
 
+    /// <summary>Applies a score or data status attribute. Returns false for any other attribute.</summary>
     private bool ApplyReport(AttributeName name, string? value)
     {
         if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
         _reported ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var reported = ref _reported[resource, node.Index];
-        if (name.PromotedResource != id) reported.Status = value;
+        var isScore = name.PromotedResource == id;
+        if (!isScore) reported.Status = value;
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
         else reported.Permanent = value is null ? null : Score.Parse(value);
         // A score affects only its own node. A data status may affect the nodes that have none (see IsOutdated).
-        foreach (var each in name.PromotedResource == id ? NodeSet.Of(node) : configuration.AllNodes)
+        foreach (var each in isScore ? NodeSet.Of(node) : configuration.AllNodes)
             Update(resource, each);
         return true;
     }
 
+    /// <summary>Recomputes one instance's score and electability from its attributes and the bans.</summary>
     private void Update(int resource, NodeId node)
     {
         var reported = _reported?[resource, node.Index] ?? default;
         var isOutdated = IsOutdated(configuration.Resources[resource], reported.Status);
         var score = isOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
         Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
-        var isElectable = reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC" && !isOutdated;
+        var isElectable = (reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC") && !isOutdated;
         foreach (var ban in _bans.Values)
             if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
                 && ban.Covers(configuration.NameOf(node)))
@@ -127,6 +131,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         All[resource, node.Index] = score;
     }
 
+    /// <summary>Returns the resource id in the name of a score or data status attribute; otherwise null.</summary>
     private static string? ResourceOf(AttributeName name) => name.Scope switch
     {
         AttributeName.Permanent when name.Name.EndsWith(DataStatus, StringComparison.Ordinal) =>
@@ -143,6 +148,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private bool IsOutdated(Resource resource, string? status) =>
         resource.Agent.EndsWith(":pgsql", StringComparison.Ordinal) && status switch
         {
+            // A missing status counts as outdated if some node has a status other than DISCONNECT.
             null or "" => !configuration.AllNodes
                 .Where(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"))
                 .IsEmpty,

@@ -4,14 +4,15 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>The nodes that this node has seen. Written only by a node that has run without startup fencing.</summary>
+/// <param name="Boot">Identifies the machine's boot, which distinguishes a daemon restart from a reboot.</param>
 /// <param name="Lost">The seen nodes that were absent from this node's last view.</param>
 [Wire(7, 36), Since(FeatureLevel.RememberedNodes)]
 internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, NodeSet Lost) : Record;
 
 /// <summary>
-/// The nodes that may run resources, as far as earlier incarnations of this node know (paper 4.4.3). Without startup
-/// fencing no others are fenced, so a restart must not forget them
-/// (a-lost-node-stays-seen-when-the-other-daemons-restart).
+/// Remembers the nodes that earlier incarnations of this node have seen, and that may therefore run resources (paper
+/// 4.4.3). Without startup fencing only seen nodes are fenced, so a restart of the daemon must not forget them
+/// (scenario <c>a-lost-node-stays-seen-when-the-other-daemons-restart</c>).
 /// </summary>
 /// <remarks>
 /// A reboot forgets the members of the last view. The operator accepts that risk by turning startup fencing off: after
@@ -50,9 +51,10 @@ internal sealed class RememberedNodes(ManagerView view)
     /// </summary>
     public void Store(View current, NodeSet seen, Effects effects)
     {
-        if (current.Level < FeatureLevel.RememberedNodes
-            || (_stored is null && view.Configuration.Properties.StartupFencing)) return;
-        var record = new SeenRecord(_boot, Nodes | seen, (Nodes | seen) - current.Nodes);
+        if (current.Level < FeatureLevel.RememberedNodes) return;
+        if (_stored is null && view.Configuration.Properties.StartupFencing) return;
+        var allSeen = Nodes | seen;
+        var record = new SeenRecord(_boot, Seen: allSeen, Lost: allSeen - current.Nodes);
         if (record == _stored) return;
         _stored = record;
         effects.Write(record);

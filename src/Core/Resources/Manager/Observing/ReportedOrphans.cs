@@ -51,6 +51,7 @@ internal sealed class ReportedOrphans
         if (_listed.Remove(from.Index, out var list) && report.Orphans > 0) Set(from, list);
     }
 
+    /// <summary>Records that a stop has been sent for the orphan.</summary>
     public void MarkOrdered(Orphan orphan) => _all[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
 
     /// <summary>
@@ -61,6 +62,7 @@ internal sealed class ReportedOrphans
         foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) Set(orphan.Node, [orphan.Status]);
     }
 
+    /// <summary>Records the statuses that a node has reported. An orphan that has stopped is removed.</summary>
     private void Set(NodeId node, IEnumerable<OrphanStatus> statuses)
     {
         foreach (var status in statuses)

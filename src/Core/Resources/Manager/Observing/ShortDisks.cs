@@ -43,11 +43,11 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
     /// <summary>
     /// The nodes that resources avoid: <see cref="Full"/>, once that set has stopped changing. Each node measures at a
     /// different moment, so without the delay disks that fill or empty together would drive resources from one node to
-    /// the next (no-resource-stops-when-all-disks-are-out-of-space).
+    /// the next (scenario <c>no-resource-stops-when-all-disks-are-out-of-space</c>).
     /// </summary>
     public NodeSet Avoided { get => field & configuration.AllNodes; private set; } = previous?.Avoided ?? NodeSet.Empty;
 
-    /// <returns>True if a new plan is needed.</returns>
+    /// <summary>Updates the sets from the nodes' disk attributes. Returns true if a new plan is needed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         var before = Full;
@@ -70,6 +70,7 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
         return Settle();
     }
 
+    /// <summary>Restarts the settling time if the set of full disks has changed.</summary>
     public void Arm(Effects effects)
     {
         if (!_hasChanged) return;
@@ -78,7 +79,7 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
         _hasChanged = false;
     }
 
-    /// <returns>True if a new plan is needed.</returns>
+    /// <summary>Ends the settling time, unless the timer is stale. Returns true if a new plan is needed.</summary>
     public bool OnSettled(DisksSettled due) => due.Timer == _timer && Settle();
 
     /// <summary>

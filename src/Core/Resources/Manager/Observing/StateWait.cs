@@ -71,9 +71,14 @@ internal sealed class StateWait(ManagerView view)
         if (!view.IsHead || _actsAlone) return wasCurrent ? StateCurrency.Current : StateCurrency.Stale;
         var isOverdue = _overdueIn == view.Id;
         if (_current?.View != view.Id)
-            return !isOverdue ? StateCurrency.Awaited : _isBehind ? StateCurrency.Disputed : StateCurrency.Stale;
-        return _current.HaveJoinersCaughtUp || isOverdue || !SchedulerModel.Of(view.Configuration).Stale.ReadsAttributes
-            ? StateCurrency.Current
-            : StateCurrency.Awaited;
+        {
+            if (!isOverdue) return StateCurrency.Awaited;
+            return _isBehind ? StateCurrency.Disputed : StateCurrency.Stale;
+        }
+
+        // This node's copy is current. Wait for joining members only if placement depends on attributes.
+        if (_current.HaveJoinersCaughtUp || isOverdue) return StateCurrency.Current;
+        var readsAttributes = SchedulerModel.Of(view.Configuration).Stale.ReadsAttributes;
+        return readsAttributes ? StateCurrency.Awaited : StateCurrency.Current;
     }
 }

@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Which tickets this cluster holds. A site may run some resources only while it has the ticket for them, which
+/// Tracks which tickets this cluster holds. A site may run some resources only while it has the ticket for them, which
 /// operators grant and revoke. For an arbitrated ticket only its lease counts, and the replicated state is ignored.
 /// </summary>
 internal sealed class TicketStates(ClusterConfiguration configuration)
@@ -15,7 +15,8 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     private IReadOnlyList<(string Ticket, LeaseState State)> _leases = [];
 
     /// <summary>
-    /// False on a node that has just started and may not know all tickets yet. Nothing may be stopped for that reason.
+    /// Whether all tickets are known. A node that has just started may lack some, and must not stop resources merely
+    /// because their ticket is missing.
     /// </summary>
     public bool AreKnown { get; private set; }
 
@@ -39,7 +40,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
         return states;
     }
 
-    /// <returns>False if leases were only renewed.</returns>
+    /// <summary>Applies the leases. Returns false if no lease has changed its state, as in a mere renewal.</summary>
     public bool Apply(TicketLeasesChanged changed)
     {
         var leases = changed.Leases.Select(each => (each.Ticket, each.State)).ToList();
@@ -49,7 +50,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
         return true;
     }
 
-    /// <returns>True if the tickets may have changed.</returns>
+    /// <summary>Applies changed ticket attributes. Returns true if the tickets may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         var isNew = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
