@@ -105,7 +105,7 @@ internal sealed class ClockComparison(ManagerView view)
         effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
     }
 
-    /// <summary>On the head of the view: asks the other members for their clocks, and sends the known offsets.</summary>
+    /// <summary>On the head of the view: asks the members for their clocks, and sends the known offsets.</summary>
     private void Ask(Instant now, long date, Effects effects)
     {
         if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;

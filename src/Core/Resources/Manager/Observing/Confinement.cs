@@ -47,7 +47,7 @@ internal sealed class Confinement(ManagerView view)
         view.Current is { Level: >= FeatureLevel.Confinement }
         && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
 
-    /// <summary>Whether each resource with a <c>quorum-scope</c> had the same nodes in scope before the change.</summary>
+    /// <summary>Whether each scoped resource had the same nodes in its scope before the change.</summary>
     public static bool Outlasts(ClusterConfiguration previous, ClusterConfiguration next) =>
         !ScopesOf(next).Except(ScopesOf(previous)).Any();
 

@@ -103,7 +103,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasVotesOf(Current);
     }
 
-    /// <summary>Whether the report's sender has a compatible configuration, so that both mean the same resources.</summary>
+    /// <summary>Whether the sender's configuration is compatible, so that both mean the same resources.</summary>
     public bool Understands(NodeReport report) =>
         !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, Settings));
 
